@@ -37,7 +37,7 @@ func (d *Difference) add(field string, restart bool) {
 }
 
 // Compare returns the fields in which two specs produce a different server, as sorted paths relative to the spec. The result is
-// empty exactly if the specs are [Equal]. All fields that a restart can change are in serverConfig and agentConfig.
+// empty exactly if the specs are [Equal]. All fields that a restart can change are in serverConfig, agentConfig and files.
 func Compare(current, desired *bootstrapv1.KThreesConfigSpec, version string) Difference {
 	var d Difference
 	if Equal(current, desired, version) {
@@ -45,6 +45,12 @@ func Compare(current, desired *bootstrapv1.KThreesConfigSpec, version string) Di
 	}
 	updated := *current
 	updated.ServerConfig, updated.AgentConfig = desired.ServerConfig, desired.AgentConfig
+	withFiles := updated
+	withFiles.Files = desired.Files
+	if !Equal(&updated, &withFiles, version) && filesAreRestartable(current, desired) {
+		updated = withFiles
+		d.add("files", true)
+	}
 	if !Equal(&updated, desired, version) {
 		d.Replace = changedFields(&updated, desired, version)
 	}
@@ -78,8 +84,8 @@ func changedFields(current, desired *bootstrapv1.KThreesConfigSpec, version stri
 	return effective
 }
 
-// compareSettings adds the differences of two specs that differ only in serverConfig and agentConfig. It adds nothing if a spec
-// cannot be rendered.
+// compareSettings adds the differences of two specs that differ only in serverConfig, agentConfig and files. It adds nothing if a
+// spec cannot be rendered.
 func (d *Difference) compareSettings(current, desired *bootstrapv1.KThreesConfigSpec, version string) {
 	from, fromErr := render(current, version)
 	to, toErr := render(desired, version)
@@ -89,10 +95,13 @@ func (d *Difference) compareSettings(current, desired *bootstrapv1.KThreesConfig
 		return
 	}
 	// The effective settings decide whether a change matters, but an update edits the values as they are written in config.yaml.
+	edited := reconfigure.Changed(before.Config, after.Config)
 	for _, name := range reconfigure.Changed(from.settings, to.settings) {
-		d.add(fieldOf(name, current, desired), reconfigure.CanApply(before.Config, after.Config, name))
+		if onlyInDropIn := slices.Contains(d.Restart, "files") && !slices.Contains(edited, name); !onlyInDropIn {
+			d.add(fieldOf(name, current, desired), reconfigure.CanApply(before.Config, after.Config, name))
+		}
 	}
-	for _, name := range reconfigure.Changed(before.Config, after.Config) {
+	for _, name := range edited {
 		if reconfigure.IsRestartable(name) && !reconfigure.CanApply(before.Config, after.Config, name) {
 			d.add(fieldOf(name, current, desired), false)
 		}

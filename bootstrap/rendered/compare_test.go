@@ -62,7 +62,7 @@ func TestCompare_ReplacesWhatARestartCannotApply(t *testing.T) {
 			desired: `serverConfig: {clusterDomain: cluster.local, tlsSan: [a]}`, want: Difference{Restart: []string{"serverConfig.tlsSan"}},
 		},
 		"a setting that moves out of a drop-in file": {current: dropIn, desired: `serverConfig: {tlsSan: [a]}`},
-		"a changed drop-in file":                     {current: dropIn, desired: strings.Replace(dropIn, "[a]", "[b]", 1), want: Difference{Replace: []string{"files"}}},
+		"a changed drop-in file":                     {current: dropIn, desired: strings.Replace(dropIn, "[a]", "[b]", 1), want: Difference{Restart: []string{"files"}}},
 		"an unchanged expression": {
 			current: `agentConfig: {kubeletArgs: [` + providerID + `]}`, desired: `agentConfig: {kubeletArgs: [max-pods=9, ` + providerID + `]}`,
 			want: Difference{Restart: []string{"agentConfig.kubeletArgs"}},

@@ -38,14 +38,59 @@ type File struct {
 
 	// Mode is the mode of the file if it does not exist yet.
 	Mode fs.FileMode
+
+	// Pod is the namespace and the name in the manifest of a static Pod, joined by a slash. It is empty for any other file.
+	Pod string
 }
 
-// Files returns the files that change on a server whose config.yaml has the given content. Errors never quote a setting's value or
-// the data of a Secret.
+// Paths returns the files besides config.yaml whose content on the host [Update.Changes] needs.
+func (u Update) Paths() (paths []string) {
+	for _, change := range fileChanges(u.Current, u.Desired) {
+		if _, known := change.base(); known && len(change.after) > 0 {
+			paths = append(paths, change.path)
+		}
+	}
+	return paths
+}
+
+// Changes returns the result of [Update.Files], and the changes of spec.files. host has the content of config.yaml, and of each
+// of [Update.Paths] that exists.
+func (u Update) Changes(ctx context.Context, reader client.Reader, host map[string][]byte) ([]File, error) {
+	files, err := u.Files(ctx, reader, host[k3s.ConfigPath])
+	changes := fileChanges(u.Current, u.Desired)
+	if err != nil || len(changes) == 0 {
+		return files, err
+	}
+	after, err := u.server(ctx, reader, u.Desired)
+	if err != nil {
+		return nil, err
+	}
+	for _, change := range changes {
+		file, err := change.apply(after, after.Config.WithDropIns(u.Desired), host[change.path])
+		if err != nil {
+			return nil, err
+		}
+		// A file can move between spec.files and a field, such as agentConfig.registries. One of them then removes it.
+		switch i := slices.IndexFunc(files, func(other File) bool { return other.Path == change.path }); {
+		case file == nil:
+		case i < 0:
+			files = append(files, *file)
+		case file.Content != nil:
+			files[i] = *file
+		}
+	}
+	return files, nil
+}
+
+// Files returns the generated files that change on a server whose config.yaml has the given content. Errors never quote a setting's
+// value or the data of a Secret.
 func (u Update) Files(ctx context.Context, reader client.Reader, config []byte) ([]File, error) {
 	// The user may have deleted the Secrets that only the current spec references, so they are not read.
 	current := *u.Current
 	current.AgentConfig.Registries = bootstrapv1.RegistriesSpec{}
+	current.Files = slices.DeleteFunc(slices.Clone(current.Files), func(file bootstrapv1.File) bool {
+		return file.ContentFrom.Secret.Name != "" && !k3s.IsDropIn(file.Path)
+	})
 	var overwrite []string
 	if s3 := &current.ServerConfig.EtcdSnapshots.S3; s3.Secret != u.Desired.ServerConfig.EtcdSnapshots.S3.Secret {
 		s3.Secret.Name, overwrite = "", s3SecretSettings

@@ -16,9 +16,11 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
 	"github.com/capk3s/capk3s/internal/operation"
+	"github.com/capk3s/capk3s/internal/operation/inplace"
 	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
@@ -44,8 +46,7 @@ func (r *Reconciler) credentialsInput(s *scope) credentials.Input {
 			return err
 		},
 	}
-	// A CA rotation ends only when all servers are replaced, so it does not start unless that is allowed.
-	if rollout := &s.ControlPlane.Spec.Rollout; !rollout.RotateCAsAfter.IsZero() && rollout.Strategy.ReplacesMachines() &&
+	if rollout := &s.ControlPlane.Spec.Rollout; !rollout.RotateCAsAfter.IsZero() && s.canLoadCAs() &&
 		(&plan{restoring: s.record.Restores()}).operations(s).MayStart(operation.CARotation) == nil {
 		in.RotateCAsAfter = rollout.RotateCAsAfter.Time
 	}
@@ -102,8 +103,8 @@ func (s *scope) credentialsReport() *credentials.Report {
 	return report
 }
 
-// withPreviousCAs returns the Machines that a CA rotation still has to replace. Their servers use the previous CAs, because they
-// were started before the rotation stored the new CAs in K3s's datastore.
+// withPreviousCAs returns the Machines that a CA rotation still has to replace or restart. Their servers use the previous CAs,
+// because they were started before the rotation stored the new CAs in K3s's datastore.
 func (s *scope) withPreviousCAs() collections.Machines {
 	return s.Machines.Filter(func(machine *clusterv1.Machine) bool { return slices.Contains(s.record.FormerCAs, machine.Name) })
 }
@@ -148,10 +149,48 @@ func planCARotation(s *scope, p *plan) {
 }
 
 // planCAUpload plans to upload the CAs in the Secrets to K3s. It also marks all existing Machines as using the previous CAs, so
-// that a rollout replaces them.
+// that a rollout replaces or restarts them.
 func (p *plan) planCAUpload(s *scope, record *initialization.Record) {
 	record.Certificates = credentials.UploadedFingerprints(s.credentials.Certificates, s.record, s.workload.CAHash)
 	record.FormerCAs = machines.Names(s.Machines)
 	p.record = record
 	p.uploadCAs = true
+}
+
+// canLoadCAs reports whether all servers can be replaced or restarted. A CA rotation ends only then, so it does not start otherwise.
+func (s *scope) canLoadCAs() bool {
+	if s.ControlPlane.Spec.Rollout.Strategy.ReplacesMachines() {
+		return true
+	}
+	return s.inPlace.enabled && replacementBlocksUpdate(s) == nil
+}
+
+// caRotationDue reports whether the spec requests newer CAs than those in the Secrets.
+func (s *scope) caRotationDue() bool {
+	after, set := s.ControlPlane.Spec.Rollout.RotateCAsAfter.Time, s.credentials.Certificates
+	return !after.After(s.now) && set != nil && set.CreatedBefore(after)
+}
+
+// noCAUploadPending fails until K3s' datastore has the CAs of a rotation, which a server loads when it restarts.
+func noCAUploadPending(s *scope) *refusal.Error {
+	if set := s.credentials.Certificates; set != nil && set.Rotates(s.record.Certificates) {
+		return refusal.Wait(operation.WaitReason, "Waiting for the new CAs to be uploaded to K3s")
+	}
+	return nil
+}
+
+// hasLoadedCAs reports whether an update gives its server the new CAs, and the initialization record does not show that yet.
+func (s *scope) hasLoadedCAs(update inplace.Record) bool {
+	return update.LoadsCAs && slices.Contains(s.record.FormerCAs, update.Machine)
+}
+
+// planCAsLoaded records that a Machine no longer uses the previous CAs. Its entry stays, with a name that no Machine can have,
+// because the rotation must last until [planCARotation] has checked the servers.
+func (p *plan) planCAsLoaded(s *scope, machine string) {
+	if p.record != nil {
+		return
+	}
+	p.record = s.draftRecord()
+	p.record.FormerCAs = slices.Clone(s.record.FormerCAs)
+	p.record.FormerCAs[slices.Index(s.record.FormerCAs, machine)] = machine + "/restarted"
 }

@@ -49,8 +49,8 @@ var mayReachHost = []check{apiReachable, membersKnown, clusterUIDKnown, dataKept
 // mayRestartServer lists the checks that must pass before an in-place update begins, and again before it stops K3s. They include
 // the token, because K3s does not start if its token has been changed in the datastore.
 var mayRestartServer = slices.Concat(mayReachHost, []check{
-	tokenAvailable, tokenOpensDatastore, certificatesAvailable, specValid, upgradePathSafe, topologyVersionSettled, everyServerReady,
-	membersMatchMachines, everyMemberVotes, notTwoVoters, everyServerResponds,
+	tokenAvailable, tokenOpensDatastore, certificatesAvailable, noCAUploadPending, specValid, upgradePathSafe, topologyVersionSettled,
+	everyServerReady, membersMatchMachines, everyMemberVotes, notTwoVoters, everyServerResponds,
 })
 
 // planInPlaceUpdate plans the next step of an in-place update. It runs after the planners that create and delete Machines, because
@@ -70,6 +70,9 @@ func planInPlaceUpdate(s *scope, p *plan) {
 		in := p.describeUpdate(s, machine)
 		p.update = inplace.Decide(in)
 		p.prefetch = s.serverToPrefetch(in)
+		if p.update.Commit && s.hasLoadedCAs(record) {
+			p.planCAsLoaded(s, record.Machine)
+		}
 	default:
 		p.planNextUpdate(s)
 	}
@@ -113,13 +116,17 @@ func (p *plan) planNextUpdate(s *scope) {
 		return
 	}
 	machine := s.outdated().Filter(s.updatesInPlace).Oldest()
-	if required := replacementRequired(s); required != nil || machine == nil {
+	if required := replacementBlocksUpdate(s); required != nil {
 		p.blockUpdate(required)
 		return
 	}
-	if !s.inPlace.enabled {
+	needsGate := machine != nil || !strategy.ReplacesMachines() && s.caRotationDue()
+	if needsGate && !s.inPlace.enabled {
 		p.blockUpdate(refusal.New(controlplanev1.InPlaceUpdatesDisabledReason, "The servers are not updated, because the feature gate InPlaceUpdates "+
 			"is disabled. Enable it in the control plane provider, or set spec.rollout.strategy.type to RollingUpdate"))
+		return
+	}
+	if machine == nil {
 		return
 	}
 	untrusted := s.taskImageTrusted(machine.Name, s.ControlPlane.Spec.Version)
@@ -145,8 +152,16 @@ func (s *scope) newUpdate(machine *clusterv1.Machine) inplace.Record {
 		Machine: machine.Name, Target: inplace.Digest(spec), From: cmp.Or(s.nodeVersion(machine), machine.Spec.Version), Version: spec.Version,
 		TimeoutSeconds: spec.Rollout.Strategy.InPlace.TimeoutSeconds, Rewind: s.mayRewind(),
 	}
-	if slices.ContainsFunc(s.changesOf(machine).Restart, func(field string) bool { return strings.HasPrefix(field, outdated.ConfigField) }) {
+	fields := s.changesOf(machine).Restart
+	if slices.ContainsFunc(fields, func(field string) bool { return strings.HasPrefix(field, outdated.ConfigField) }) {
 		record.Settings = &inplace.Settings{ServerConfig: spec.KThreesConfigSpec.ServerConfig, AgentConfig: spec.KThreesConfigSpec.AgentConfig}
+	}
+	if slices.Contains(fields, outdated.ConfigField+".files") {
+		record.Settings.SetFiles(s.Configs[machine.Name].Spec.Files, spec.KThreesConfigSpec.Files)
+	}
+	record.LoadsCAs = slices.Contains(fields, outdated.CARotationField)
+	if record.LoadsCAs || slices.Contains(fields, outdated.AfterField) {
+		record.RestartedAfter = metav1.NewTime(s.now.Truncate(time.Second))
 	}
 	return record
 }
@@ -169,14 +184,18 @@ func (p *plan) describeUpdate(s *scope, machine *clusterv1.Machine) inplace.Inpu
 	record := s.inPlace.record
 	spec := &s.ControlPlane.Spec
 	sameSpec := record.Target == inplace.Digest(spec)
-	in := inplace.Input{Now: s.now, Record: record, Result: s.inPlace.result, Committed: s.Reflects(machine, record)}
+	in := inplace.Input{Now: s.now, Record: record, Result: s.inPlace.result}
+	in.Committed = s.Reflects(machine, record) && !s.hasLoadedCAs(record)
 	in.Deleted = !machine.DeletionTimestamp.IsZero()
 	in.Reconnecting = s.inGracePeriod() || clusterUIDKnown(s) != nil
 	in.Misreported = s.settledVersion(machine) != s.etcd().RunningVersion(machine)
 	in.Wanted = sameSpec && s.inPlace.enabled && spec.Rollout.Strategy.Type == controlplanev1.InPlace && s.updatesInPlace(machine) &&
 		record.Rewind == s.mayRewind() && replacementBlocksUpdate(s) == nil && !p.changesServers(s)
 	if sameSpec && in.Committed {
-		in.Remaining = s.changesOf(machine).Restart
+		// A request is not part of the digest, so it may be newer than the update.
+		in.Remaining = slices.DeleteFunc(slices.Clone(s.changesOf(machine).Restart), func(field string) bool {
+			return field == outdated.AfterField || field == outdated.CARotationField
+		})
 	}
 	if in.Unreachable = cmp.Or(failed(s, mayReachHost...)...); in.Unreachable == nil && s.etcd().NodeOf(machine) == nil {
 		in.Unreachable = refusal.New(serverNotReadyReason, "Waiting for Machine %s to have a Node", machine.Name)
@@ -223,21 +242,6 @@ func (s *scope) toReplace() collections.Machines {
 	return s.Active().Filter(func(machine *clusterv1.Machine) bool { return len(s.changesOf(machine).Replace) > 0 })
 }
 
-// replacementRequired returns an error if the strategy forbids a replacement that the spec requires. A CA rotation is reported
-// only after the servers are up to date, because it does not start and therefore blocks nothing.
-func replacementRequired(s *scope) *refusal.Error {
-	if blocked := replacementBlocksUpdate(s); blocked != nil {
-		return blocked
-	}
-	rollout := &s.ControlPlane.Spec.Rollout
-	set := s.credentials.Certificates
-	if after := rollout.RotateCAsAfter.Time; !rollout.Strategy.ReplacesMachines() && !after.After(s.now) && set != nil && set.CreatedBefore(after) &&
-		len(s.outdated()) == 0 {
-		return waitingForFallback(s.Active(), []string{outdated.CARotationField})
-	}
-	return nil
-}
-
 // replacementBlocksUpdate returns an error if an outdated Machine needs a replacement that the strategy forbids. No other server is
 // updated then, because the rollout could not finish.
 func replacementBlocksUpdate(s *scope) *refusal.Error {
@@ -255,12 +259,9 @@ func replacementBlocksUpdate(s *scope) *refusal.Error {
 	if len(blocked) == 0 {
 		return nil
 	}
-	return waitingForFallback(blocked, slices.Compact(slices.Sorted(slices.Values(fields))))
-}
-
-func waitingForFallback(blocked collections.Machines, fields []string) *refusal.Error {
-	return refusal.New(controlplanev1.ReplacementRequiredReason, "%s must be replaced, because a change of %s cannot be made in place. Revert the "+
-		"change, or set spec.rollout.strategy.inPlace.fallback to Replace", text.Machines(blocked), strings.Join(fields, ", "))
+	fields = slices.Compact(slices.Sorted(slices.Values(fields)))
+	return refusal.New(controlplanev1.ReplacementRequiredReason, "%s must be replaced, because a change of %s cannot be made in place. %s. "+
+		"Revert the change, or %s", text.Machines(blocked), strings.Join(fields, ", "), inplace.ReplacementErases, inplace.AllowReplacement(s.Cluster))
 }
 
 // changesServers reports whether the set of servers is about to change. An update that has not stopped K3s is then canceled.

@@ -85,16 +85,18 @@ func (r *Reconciler) updateInPlace(ctx context.Context, s *scope, p *plan) error
 	}
 	node := s.etcd().NodeOf(machine)
 	executor := inplace.Executor{Runner: s.remote.Tasks, Host: s.taskHost(machine.Name, node, record.Version)}
-	executor.Files = func(ctx context.Context, hostConfig []byte) ([]rendered.File, error) {
-		config := s.Configs[machine.Name]
-		if config == nil {
-			return nil, fmt.Errorf("the KThreesConfig of Machine %s does not exist", machine.Name)
-		}
+	executor.Files = func(context.Context, map[string][]byte) ([]rendered.File, error) {
+		return nil, fmt.Errorf("the KThreesConfig of Machine %s does not exist", machine.Name)
+	}
+	if config := s.Configs[machine.Name]; config != nil && record.Settings != nil {
 		update := rendered.Update{
 			Current: &config.Spec, Desired: record.Settings.Apply(&config.Spec), Endpoint: k3s.EndpointOf(s.Cluster), Namespace: config.Namespace,
 		}
-		// The cache holds only labeled Secrets, so the user's Secrets are read from the API server.
-		return update.Files(ctx, r.APIReader, hostConfig)
+		executor.Paths = update.Paths()
+		executor.Files = func(ctx context.Context, host map[string][]byte) ([]rendered.File, error) {
+			// The cache holds only labeled Secrets, so the user's Secrets are read from the API server.
+			return update.Changes(ctx, r.APIReader, host)
+		}
 	}
 	s.memory.updateResult = executor.Run(ctx, record, p.update.Action, s.memory.updateResult, s.now)
 	return nil

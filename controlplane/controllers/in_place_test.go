@@ -16,7 +16,6 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
 	"github.com/capk3s/capk3s/internal/operation/inplace"
-	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
@@ -211,33 +210,6 @@ func TestReportVersions_OmitsAVersionThatCanStillBeRolledBack(t *testing.T) {
 	s.Machines["m0"].Spec.Version = nextPatch
 	reportVersions(s)
 	assert.Equal(t, nextPatch, s.ControlPlane.Status.Version)
-}
-
-func TestDecide_ReportsACARotationThatNeedsTheFallback(t *testing.T) {
-	s := inPlaceScope(1)
-	s.ControlPlane.Spec.Version, s.now = testVersion, testTime.Add(time.Hour)
-	set, err := certs.Reconcile(t.Context(), newCertificatesInput(t))
-	require.NoError(t, err)
-	s.credentials.Certificates = set
-	for after, want := range map[time.Duration]string{
-		-time.Minute: controlplanev1.NotUpdatingReason, time.Minute: controlplanev1.ReplacementRequiredReason, 2 * time.Hour: controlplanev1.NotUpdatingReason,
-	} {
-		s.ControlPlane.Spec.Rollout.RotateCAsAfter = metav1.NewTime(testTime.Add(after))
-		p := decide(s)
-		assert.Equal(t, want, updatingCondition(s, &p).Reason, "%s after the CAs were created", after)
-	}
-}
-
-func TestCredentialsInput_StartsNoCARotationThatCouldNotReplaceTheServers(t *testing.T) {
-	s, r := inPlaceScope(1), &Reconciler{}
-	rollout := &s.ControlPlane.Spec.Rollout
-	rollout.RotateCAsAfter = metav1.NewTime(s.now)
-	assert.Zero(t, certificatesInput(r, s).RotateBefore)
-
-	rollout.Strategy.InPlace.Fallback = controlplanev1.FallbackReplace
-	assert.Equal(t, s.now, certificatesInput(r, s).RotateBefore)
-	updating(s, inplace.Staging)
-	assert.Zero(t, certificatesInput(r, s).RotateBefore)
 }
 
 // useEmbeddedRegistry lets the servers pull every image from the other Nodes.

@@ -12,6 +12,7 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
+	"github.com/capk3s/capk3s/internal/localvolume"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/snapshot"
 )
@@ -52,6 +53,11 @@ func (w modelWorkload) ClusterUID(context.Context) (types.UID, error) { return w
 
 // DeleteEtcdProxy finds no proxy, because no simulated cluster was created by cluster-api-k3s.
 func (w modelWorkload) DeleteEtcdProxy(context.Context) error { return w.reach() }
+
+// LocalVolumes finds none, because no simulated cluster has workloads.
+func (w modelWorkload) LocalVolumes(context.Context) ([]localvolume.Volume, error) {
+	return nil, w.request()
+}
 
 func (w modelWorkload) EtcdLeaseHolder(context.Context) (string, error) {
 	if err := w.request(); err != nil {

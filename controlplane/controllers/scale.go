@@ -34,8 +34,13 @@ func planReplicas(s *scope, p *plan) {
 		planScaleDown(s, p, failedServer, outdated)
 	case len(s.Active()) > s.Replicas():
 		planSurplusServer(s, p, s.NextToDelete(s.etcd(), outdated), outdated)
-	case s.LacksServer(), len(outdated) > 0 && s.MaxSurge() > 0:
+	case s.LacksServer():
 		p.planCreate(s, scaleUp, machines.Creation{}, mayAddServer...)
+	case len(outdated) > 0 && s.MaxSurge() > 0:
+		// The new server is not created while its predecessor must stay, because etcd would keep an even number of members.
+		if !p.waitFor(scaleUp, p.volumesReleased(s, s.NextToDelete(s.etcd(), outdated))) {
+			p.planCreate(s, scaleUp, machines.Creation{}, mayAddServer...)
+		}
 	case len(outdated) > 0:
 		planReplacement(s, p, s.NextToDelete(s.etcd(), outdated), outdated)
 	}
@@ -50,6 +55,9 @@ func planScaleDown(s *scope, p *plan, machine *clusterv1.Machine, outdated colle
 // planSurplusServer deletes a server in a scale-down, or in a rollout whose new server already exists. After a manual token rotation, the
 // server's disk may have the only copy of the datastore's token.
 func planSurplusServer(s *scope, p *plan, machine *clusterv1.Machine, outdated collections.Machines) {
+	if p.waitFor(scaleDown, p.volumesReleased(s, machine)) {
+		return
+	}
 	replacesWorking := outdated.Has(machine) && s.etcd().NodeReady(machine)
 	if !replacesWorking || !p.waitFor(scaleDown, tokenOpensDatastore(s)) {
 		planScaleDown(s, p, machine, outdated)
@@ -59,7 +67,8 @@ func planSurplusServer(s *scope, p *plan, machine *clusterv1.Machine, outdated c
 // planReplacement deletes a server of a rollout with maxSurge 0, whose successor is created afterwards.
 func planReplacement(s *scope, p *plan, machine *clusterv1.Machine, outdated collections.Machines) {
 	noSuccessor := p.waitFor(scaleDown, failed(s, mayCreateSuccessor...)...)
-	if p.waitForRemoval(s, machine, outdated) || noSuccessor {
+	keepsVolumes := p.waitFor(scaleDown, p.volumesReleased(s, machine))
+	if p.waitForRemoval(s, machine, outdated) || noSuccessor || keepsVolumes {
 		return
 	}
 	// A server that does not work loses nothing, and its host may never be usable again.

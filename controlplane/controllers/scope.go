@@ -81,6 +81,9 @@ type scope struct {
 	// hosts is nil unless the servers use existing hosts, and a rollout or a restore is about to delete one.
 	hosts *hostpool.Pool
 
+	// volumes is empty unless a rollout or a scale-down may delete a server whose local volumes are protected.
+	volumes localVolumes
+
 	// probes holds the health that the etcd members reported. probesInterruptedSince is copied from [clusterState].
 	probes                 etcdprobe.Results
 	probesInterruptedSince time.Time

@@ -76,10 +76,11 @@ var table = []struct {
 		waitsFor:  rules{Scaling: due, Rollout: due, Remediation: due, Restore: running, CARotation: running},
 		holdsBack: rules{Scaling: critical, Rollout: critical, Remediation: critical, CARotation: running},
 	},
-	// The updated server's Node can look ready while K3s is stopped, so the quorum checks of other changes cannot be trusted.
+	// The updated server's Node can look ready while K3s is stopped, so the quorum checks of other changes cannot be trusted. An
+	// update does not wait for a CA rotation, which may need it to finish.
 	{
 		kind:      ServerUpdate,
-		waitsFor:  rules{Scaling: due, Rollout: due, Remediation: due, Restore: running, CARotation: running, TokenRotation: running},
+		waitsFor:  rules{Scaling: due, Rollout: due, Remediation: due, Restore: running, TokenRotation: running},
 		holdsBack: rules{Scaling: critical, Rollout: critical, Remediation: critical, CARotation: running, TokenRotation: due},
 	},
 	// A worker's host checks its health through the API, and would roll a good update back during an outage.

@@ -83,6 +83,15 @@ func addWorkerControllers(ctx context.Context, mgr ctrl.Manager, o *options, clu
 		Recorder:         eventlog.Recorder(mgr.GetEventRecorder("workertoken"), mgr.GetLogger()),
 		WatchFilterValue: o.watchFilter,
 	}).SetupWithManager(ctx, mgr, controllerOptions)
+	if err != nil {
+		return err
+	}
+	err = (&controlplanecontrollers.WorkerVolumesReconciler{
+		Client:           mgr.GetClient(),
+		ClusterCache:     clusterCache,
+		Recorder:         eventlog.Recorder(mgr.GetEventRecorder("workervolumes"), mgr.GetLogger()),
+		WatchFilterValue: o.watchFilter,
+	}).SetupWithManager(ctx, mgr, controllerOptions)
 	if err != nil || !feature.Gates.Enabled(feature.InPlaceUpdates) {
 		return err
 	}

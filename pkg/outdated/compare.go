@@ -20,7 +20,8 @@ const (
 )
 
 // Compare returns the fields of the control plane for which a server is outdated, divided into those that an in-place update can
-// apply and those that require a new Machine. It ignores the rollout strategy. The result is empty exactly if [Reasons] is.
+// apply and those that require a new Machine. A requested restart and a CA rotation are applied in place only if the strategy
+// replaces no Machines. The result is empty exactly if [Reasons] is.
 func Compare(spec *controlplanev1.KThreesControlPlaneSpec, server Server, now time.Time) rendered.Difference {
 	var d rendered.Difference
 	switch {
@@ -44,14 +45,18 @@ func Compare(spec *controlplanev1.KThreesControlPlaneSpec, server Server, now ti
 			d.Replace = append(d.Replace, ConfigField+"."+field)
 		}
 	}
+	requests := &d.Restart
+	if spec.Rollout.Strategy.ReplacesMachines() {
+		requests = &d.Replace
+	}
 	if rolloutIsDue(spec, server.Machine, now) {
-		d.Replace = append(d.Replace, AfterField)
+		*requests = append(*requests, AfterField)
 	}
 	if renewalIsDue(spec, server, now) {
 		d.Restart = append(d.Restart, RenewalField)
 	}
 	if server.PreviousCAs {
-		d.Replace = append(d.Replace, CARotationField)
+		*requests = append(*requests, CARotationField)
 	}
 	return d
 }

@@ -10,11 +10,11 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util/collections"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/rendered"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/operation/inplace"
 	"github.com/capk3s/capk3s/internal/spec/clusternetwork"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -52,7 +52,7 @@ func Reasons(spec *controlplanev1.KThreesControlPlaneSpec, server Server, now ti
 }
 
 // Requests compares two revisions of a control plane, and describes any CA rotation or snapshot restore that the newer one
-// requests. Both replace all servers, but [Reasons] cannot predict them from the spec.
+// requests. Both affect all servers, but [Reasons] cannot predict them from the spec.
 func Requests(before, after *controlplanev1.KThreesControlPlane, now time.Time) []string {
 	var reasons []string
 	if due := after.Spec.Rollout.RotateCAsAfter; due.After(before.Spec.Rollout.RotateCAsAfter.Time) && !due.After(now) {
@@ -91,7 +91,8 @@ func dueReasons(spec *controlplanev1.KThreesControlPlaneSpec, server Server, now
 }
 
 func rolloutIsDue(spec *controlplanev1.KThreesControlPlaneSpec, machine *clusterv1.Machine, now time.Time) bool {
-	return collections.ShouldRolloutAfter(&metav1.Time{Time: now}, spec.Rollout.After)(machine)
+	after := spec.Rollout.After.Time
+	return after.Before(now) && inplace.LastStart(machine).Before(after)
 }
 
 func renewalIsDue(spec *controlplanev1.KThreesControlPlaneSpec, server Server, now time.Time) bool {

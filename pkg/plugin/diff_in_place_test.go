@@ -71,7 +71,7 @@ func TestDiff_InPlaceSaysWhetherAServerRestartsIsReplacedOrWaits(t *testing.T) {
 		"a command":                   {version: nextPatch, rollout: noFallback, waiting: "m1 m0", blocked: commands, code: 2},
 		"a command with the fallback": {version: nextPatch, rollout: replaceFallback, restarted: "m0", replaced: "m1", code: 1},
 		"a CA rotation": {
-			version: nextPatch, rollout: noFallback + rotate, rest: same, restarted: "m0 m1", blocked: "spec.rollout.rotateCAsAfter", code: 2,
+			version: nextPatch, rollout: noFallback + rotate, rest: same, restarted: "m0 m1",
 		},
 		"a CA rotation with the fallback": {version: nextPatch, rollout: replaceFallback + rotate, rest: same, replaced: "m0 m1", code: 1},
 		"a restore":                       {version: envtest.Version, rollout: noFallback, rest: restore, replaced: "m0 m1", code: 1},
@@ -110,27 +110,27 @@ No server would be updated`)
 	assert.Contains(t, r.err, "set spec.rollout.strategy.inPlace.fallback to Replace")
 }
 
-func TestDiff_AllowingReplacementsStartsAWaitingCARotation(t *testing.T) {
+func TestDiff_AppliesAPendingCARotationWithTheNewStrategy(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	requested := metav1.NewTime(f.server(t, "m0", nil).CreationTimestamp.Add(time.Second))
 	f.changeControlPlane(t, func(cp *controlplanev1.KThreesControlPlane) { inPlace(cp); cp.Spec.Rollout.RotateCAsAfter = requested })
 	require.Eventually(t, func() bool { return time.Now().After(requested.Time) }, 5*time.Second, 20*time.Millisecond)
 	const replaced = "Machine m0 would be replaced: spec.rollout.rotateCAsAfter requests a CA rotation."
-	for strategy, says := range map[string]string{noFallback: "The CA rotation would wait", replaceFallback: replaced, "strategy: {type: RollingUpdate}": replaced} {
+	for strategy, says := range map[string]string{noFallback: "Requires a restart of K3s: spec.rollout.rotateCAsAfter", replaceFallback: replaced, "strategy: {type: RollingUpdate}": replaced} {
 		file := changedFile(t, envtest.Version, "rollout: {"+strategy+", rotateCAsAfter: "+requested.UTC().Format(time.RFC3339)+"}")
 		assert.Contains(t, f.run(t, "diff", "c", "-f", file).out, says, strategy)
 	}
 }
 
-func TestDiff_InPlaceWaitsForAnUnfinishedCARotation(t *testing.T) {
+func TestDiff_InPlaceIncludesAnUnfinishedCARotation(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.server(t, "m0", nil)
 	f.annotate(t, controlplanev1.InitializedAnnotation, `{"machine":"m0","served":true,"formerCAs":["m0"]}`)
 	printed, r := runJSON[inPlaceDiff](t, f, "diff", "c", "-f", changedFile(t, nextPatch, "rollout: {"+noFallback+"}"))
-	assert.Equal(t, 2, r.code)
-	assert.Equal(t, diffMachines{{"m0", []string{"spec.version"}, []string{"spec.rollout.rotateCAsAfter"}}}, printed.Objects[0].MachinesWaiting)
+	assert.Zero(t, r.code)
+	assert.Equal(t, diffMachines{{"m0", []string{"spec.version", "spec.rollout.rotateCAsAfter"}, nil}}, printed.Objects[0].MachinesToRestart)
 }
 
 // registerExtension creates an ExtensionConfig for one namespace, whose extension has the given hook.

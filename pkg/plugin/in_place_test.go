@@ -62,28 +62,30 @@ func (f *fixture) reportUpdate(t *testing.T, reason string, rollingOut metav1.Co
 	require.NoError(t, env.Client.Status().Update(t.Context(), f.controlPlane))
 }
 
-func TestReplacingCommands_RequireTheFallback(t *testing.T) {
+func TestRestartingCommands_SayWhatTheStrategyDoes(t *testing.T) {
 	t.Parallel()
 	for _, args := range [][]string{{"rollout", "restart", "c"}, {"certificates", "rotate", "c"}} {
 		t.Run(args[0], func(t *testing.T) {
 			f := newFixture(t)
 			f.createSecrets(t)
 			f.changeControlPlane(t, inPlace)
+			f.reportUpdate(t, controlplanev1.ReplacementRequiredReason, metav1.ConditionTrue)
 			before := f.controlPlane.ResourceVersion
 			r := f.run(t, args...)
 			assert.Equal(t, 2, r.code)
-			assert.Contains(t, r.err, "set spec.rollout.strategy.inPlace.fallback to Replace\n")
+			assert.Contains(t, r.err, "has stopped. ReplacementRequired")
 			env.Refresh(t, f.controlPlane)
 			assert.Equal(t, before, f.controlPlane.ResourceVersion)
 
-			f.changeControlPlane(t, withFallback)
+			f.reportUpdate(t, controlplanev1.NotUpdatingReason, metav1.ConditionFalse)
 			r = f.run(t, args...)
 			assert.Zero(t, r.code, r.err)
+			assert.Contains(t, r.out, "K3s will restart on")
+
+			f.changeControlPlane(t, withFallback)
+			assert.Contains(t, f.run(t, args...).out, "servers will be replaced")
 		})
 	}
-	f := newFixture(t, topologyOf(envtest.Version))
-	f.changeControlPlane(t, inPlace)
-	assert.Contains(t, f.run(t, "rollout", "restart", "c").err, "to Replace through ClusterClass class\n")
 }
 
 func TestStatusCommands_ReportAStoppedRollout(t *testing.T) {

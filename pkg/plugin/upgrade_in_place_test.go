@@ -37,10 +37,9 @@ func TestUpgrade_DryRunChecksAnInPlaceCluster(t *testing.T) {
 	}{
 		"one server":               {inPlace, "NotUpdating", no, "Pending +The server is updated in place. The Kubernetes API is unavailable"},
 		"three servers":            {func(cp *controlPlane) { cp.Spec.Replicas = ptr.To[int32](3) }, "NotUpdating", no, "Pending +The servers are updated in place, one at a time\n"},
-		"air-gapped":               {airGapped, "NotUpdating", no, "Refused +servers with install.airGapped cannot be upgraded in place: set .*fallback"},
+		"air-gapped":               {airGapped, "NotUpdating", no, "Refused +servers with install.airGapped cannot be upgraded in place. A replacement erases .*fallback"},
 		"air-gapped with fallback": {func(cp *controlPlane) { airGapped(cp); withFallback(cp) }, "NotUpdating", no, "Pending +-\n"},
 		"a change is blocked":      {inPlace, "ReplacementRequired", yes, "Refused +ReplacementRequired: because of"},
-		"a CA rotation is blocked": {inPlace, "ReplacementRequired", no, "Pending +The server is updated"},
 		"an earlier rollback":      {inPlace, "RolledBack", yes, "Pending +The server is updated"},
 		"refused by the host":      {upgraded, "UpdateRefused", yes, "Upgrading +UpdateRefused: because of"},
 	} {
@@ -85,7 +84,7 @@ func TestUpgrade_DoesNotCountAFailedUpdateAsUpToDate(t *testing.T) {
 	f := newFleet(t)
 	m := f.add(t, "c1", newer)
 	c := &fixture{kubeconfig: f.kubeconfig, cluster: m.cluster, controlPlane: m.controlPlane}
-	for reason, state := range map[string]string{controlplanev1.UpdateFailedReason: "Failed", controlplanev1.ReplacementRequiredReason: "UpToDate"} {
+	for reason, state := range map[string]string{controlplanev1.UpdateFailedReason: "Failed", controlplanev1.NotUpdatingReason: "UpToDate"} {
 		c.reportUpdate(t, reason, metav1.ConditionFalse)
 		result, _ := runJSON[upgrade](t, c, "upgrade", "c1", "--version", newer)
 		assert.Equal(t, map[string]string{"c1": state}, result.states(), reason)

@@ -36,8 +36,8 @@ func TestReplacement_NamesTheLocalVolumesThatItDeletes(t *testing.T) {
 	kubeconfig := map[string]string{"value": `{current-context: a, contexts: [{name: a, context: {cluster: a}}], clusters: [{name: a, cluster: {server: "` + workload.URL + `"}}]}`}
 	env.Create(t, envtest.Secret(f.cluster, "c-kubeconfig", kubeconfig), envtest.Secret(upgraded.cluster, "c1-kubeconfig", kubeconfig))
 
-	assert.NotContains(t, f.run(t, "diff", "c", "-f", changedFile(t, envtest.Version, "")).out, "local-path")
-	for _, want := range []string{"deletes the data of claim shop/orders, in the local-path volume pvc-1", "could not be listed"} {
+	assert.NotContains(t, f.run(t, "diff", "c", "-f", changedFile(t, envtest.Version, "")).out, "volume")
+	for _, want := range []string{"deletes the data of claim shop/orders, in the local volume pvc-1", "could not be listed"} {
 		for command, code := range map[string]int{
 			"diff c -f " + changedFile(t, "v1.36.4+k3s1", ""): 1,
 			"rollout restart c":                           0,

@@ -3262,7 +3262,8 @@ spec:
                 then deletes each server before creating its replacement; to run fewer
                 replicas, set rollout.strategy.rollingUpdate.maxSurge to 1
               rule: self.?rollout.?strategy.?rollingUpdate.?maxSurge.orValue(1) !=
-                0 || self.?replicas.orValue(1) >= 3
+                0 || self.?replicas.orValue(1) >= 3 || self.?rollout.?strategy.?type.orValue('RollingUpdate')
+                == 'InPlace'
             - message: nodeName must be unique per machine; omit it, or use an expression
                 such as {{ ds.meta_data.local_hostname }}
               optionalOldSelf: true
@@ -6368,8 +6369,9 @@ spec:
                   updated in place.
                 properties:
                   after:
-                    description: after schedules a rollout. Once this time has passed,
-                      all Machines that were created before it are replaced.
+                    description: |-
+                      after schedules a rollout. Once this time has passed, all Machines that were created before it are replaced. The
+                      InPlace strategy restarts K3s on them instead, unless its fallback is Replace.
                     format: date-time
                     pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
@@ -6474,7 +6476,8 @@ spec:
                             - type: string
                             description: |-
                               maxSurge is the number of extra Machines that can be created during a rollout. It must be 0 or 1, and 1 is the default. With
-                              0, each Machine is deleted before its replacement is created, which requires at least three replicas.
+                              0, each Machine is deleted before its replacement is created, which requires at least three replicas. With fewer, the fallback of
+                              the InPlace strategy uses 1.
                             x-kubernetes-int-or-string: true
                             x-kubernetes-validations:
                             - message: maxSurge must be the number 0 or 1
@@ -6542,7 +6545,8 @@ spec:
                 then deletes each server before creating its replacement; to run fewer
                 replicas, set rollout.strategy.rollingUpdate.maxSurge to 1
               rule: self.?rollout.?strategy.?rollingUpdate.?maxSurge.orValue(1) !=
-                0 || self.?replicas.orValue(1) >= 3
+                0 || self.?replicas.orValue(1) >= 3 || self.?rollout.?strategy.?type.orValue('RollingUpdate')
+                == 'InPlace'
             - message: nodeName must be unique per machine; omit it, or use an expression
                 such as {{ ds.meta_data.local_hostname }}
               optionalOldSelf: true

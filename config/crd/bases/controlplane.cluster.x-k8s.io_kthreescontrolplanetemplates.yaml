@@ -5278,9 +5278,9 @@ spec:
                         description: rollout controls when and how Machines are replaced.
                         properties:
                           after:
-                            description: after schedules a rollout. Once this time
-                              has passed, all Machines that were created before it
-                              are replaced.
+                            description: |-
+                              after schedules a rollout. Once this time has passed, all Machines that were created before it are replaced. The
+                              InPlace strategy restarts K3s on them instead, unless its fallback is Replace.
                             format: date-time
                             pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                             type: string
@@ -5387,7 +5387,8 @@ spec:
                                     - type: string
                                     description: |-
                                       maxSurge is the number of extra Machines that can be created during a rollout. It must be 0 or 1, and 1 is the default. With
-                                      0, each Machine is deleted before its replacement is created, which requires at least three replicas.
+                                      0, each Machine is deleted before its replacement is created, which requires at least three replicas. With fewer, the fallback of
+                                      the InPlace strategy uses 1.
                                     x-kubernetes-int-or-string: true
                                     x-kubernetes-validations:
                                     - message: maxSurge must be the number 0 or 1

@@ -105,6 +105,9 @@ const (
 
 	// MachineEtcdMemberHealthyCondition is true when the Machine's etcd member is a healthy voter.
 	MachineEtcdMemberHealthyCondition = "EtcdMemberHealthy"
+
+	// MachineWaitingForConsentCondition exists only on a deleted worker, while its local volumes delay the deletion.
+	MachineWaitingForConsentCondition = "WaitingForConsent"
 )
 
 // These condition reasons are specific to this provider. The conditions also use standard reasons that Cluster API defines.
@@ -261,6 +264,11 @@ const (
 	UpdateFailedReason = "UpdateFailed"
 	// UpdateOverdueReason means that the result of an in-place update is unknown although its time limit has passed.
 	UpdateOverdueReason = "UpdateOverdue"
+
+	// LocalVolumesReason means that the deletion of a Machine waits, because its Node has bound local volumes.
+	LocalVolumesReason = "LocalVolumes"
+	// LocalVolumesUnknownReason means that the deletion of a Machine waits, because its local volumes cannot be listed.
+	LocalVolumesUnknownReason = "LocalVolumesUnknown"
 
 	// WaitingForWorkersDeletionReason means that control plane deletion is waiting for the worker Machines to be deleted.
 	WaitingForWorkersDeletionReason = "WaitingForWorkersDeletion"

@@ -66,6 +66,20 @@ const (
 	// LastInPlaceUpdateAnnotation on a server's KThreesConfig holds the ID of the last in-place update that its spec reflects.
 	LastInPlaceUpdateAnnotation = "controlplane.cluster.x-k8s.io/k3s-last-in-place-update"
 
+	// RestartedAfterAnnotation on a server's Machine holds a time, in RFC 3339, after which the operator restarted K3s in place. The
+	// Machine is up to date for a spec.rollout.after up to that time, with every strategy.
+	RestartedAfterAnnotation = "controlplane.cluster.x-k8s.io/k3s-restarted-after"
+
+	// ProtectLocalVolumesAnnotation makes the deletion of a Machine in a rollout or a scale-down wait while its Node has bound local
+	// volumes. Users set it to "true" in the Machines' template.
+	ProtectLocalVolumesAnnotation = "controlplane.cluster.x-k8s.io/k3s-protect-local-volumes"
+
+	// DeleteLocalVolumesAnnotation ends that wait. Users set it to "true" on the Machine.
+	DeleteLocalVolumesAnnotation = "controlplane.cluster.x-k8s.io/k3s-delete-local-volumes"
+
+	// LocalVolumesHookAnnotation is the pre-drain hook that the operator sets on workers with ProtectLocalVolumesAnnotation.
+	LocalVolumesHookAnnotation = clusterv1.PreDrainDeleteHookAnnotationPrefix + "/k3s-local-volumes"
+
 	// RetryInPlaceUpdateAnnotation resumes a rollout that a failed in-place update has stopped. Users set it to "true" on the
 	// KThreesControlPlane or on a worker Machine, and the operator removes it.
 	RetryInPlaceUpdateAnnotation = "controlplane.cluster.x-k8s.io/k3s-retry-in-place-update"

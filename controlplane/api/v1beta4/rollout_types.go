@@ -11,7 +11,8 @@ type RolloutSpec struct {
 	// +optional
 	Before RolloutBeforeSpec `json:"before,omitempty,omitzero"`
 
-	// after schedules a rollout. Once this time has passed, all Machines that were created before it are replaced.
+	// after schedules a rollout. Once this time has passed, all Machines that were created before it are replaced. The
+	// InPlace strategy restarts K3s on them instead, unless its fallback is Replace.
 	// +optional
 	After metav1.Time `json:"after,omitempty,omitzero"`
 
@@ -104,7 +105,8 @@ func (s *RolloutStrategy) ReplacesMachines() bool {
 // RollingUpdateSpec holds the parameters of the RollingUpdate strategy.
 type RollingUpdateSpec struct {
 	// maxSurge is the number of extra Machines that can be created during a rollout. It must be 0 or 1, and 1 is the default. With
-	// 0, each Machine is deleted before its replacement is created, which requires at least three replicas.
+	// 0, each Machine is deleted before its replacement is created, which requires at least three replicas. With fewer, the fallback of
+	// the InPlace strategy uses 1.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self == 0 || self == 1",message="maxSurge must be the number 0 or 1"
 	MaxSurge *intstr.IntOrString `json:"maxSurge,omitempty"`

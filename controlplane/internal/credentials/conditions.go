@@ -121,7 +121,7 @@ func (r *Report) rotationProgress() string {
 	case pending:
 		return "Uploading the new CAs to K3s"
 	case r.WithPreviousCAs != "":
-		return "Replacing the servers that use the previous CAs: " + r.WithPreviousCAs
+		return "Rolling out the servers that use the previous CAs: " + r.WithPreviousCAs
 	case len(r.Record.FormerCAs) > 0 && r.ServesPreviousCAs:
 		return "A server behind the endpoint still uses the previous CAs. Restart K3s on that server to load the new ones"
 	case len(r.Record.FormerCAs) > 0:

@@ -23,6 +23,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/hostpool"
+	"github.com/capk3s/capk3s/internal/operation/inplace"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -156,12 +157,7 @@ func (g *Group) Replicas() int {
 func (g *Group) LacksServer() bool { return len(g.Active()) < g.Replicas() }
 
 // MaxSurge returns how many Machines a rollout may add above the number of replicas.
-func (g *Group) MaxSurge() int {
-	if surge := g.ControlPlane.Spec.Rollout.Strategy.RollingUpdate.MaxSurge; surge != nil {
-		return surge.IntValue()
-	}
-	return 1
-}
+func (g *Group) MaxSurge() int { return inplace.MaxSurge(&g.ControlPlane.Spec) }
 
 // Names returns the sorted names of Machines. Iterating in this order keeps messages stable between reconciles.
 func Names(machines collections.Machines) []string { return slices.Sorted(maps.Keys(machines)) }

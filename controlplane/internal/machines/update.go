@@ -18,11 +18,15 @@ import (
 func (g *Group) Reflects(machine *clusterv1.Machine, update inplace.Record) bool {
 	config := g.Configs[machine.Name]
 	configUpdated := config == nil || config.Annotations[controlplanev1.LastInPlaceUpdateAnnotation] == update.ID
-	return machine.Spec.Version == update.Version && configUpdated
+	return machineReflects(machine, update) && configUpdated
 }
 
-// Commit writes the settings and the certificate expiry of an in-place update to a Machine's KThreesConfig, and then the version to
-// the Machine. The bootstrap data is not generated again.
+func machineReflects(machine *clusterv1.Machine, update inplace.Record) bool {
+	return machine.Spec.Version == update.Version && !inplace.LastStart(machine).Before(update.RestartedAfter.Time)
+}
+
+// Commit writes the settings and the certificate expiry of an in-place update to a Machine's KThreesConfig, and then the version and
+// a requested restart to the Machine. The bootstrap data is not generated again.
 func (w *Writer) Commit(ctx context.Context, machine *clusterv1.Machine, update inplace.Record) error {
 	if before := w.Configs[machine.Name]; before != nil && before.Annotations[controlplanev1.LastInPlaceUpdateAnnotation] != update.ID {
 		config := before.DeepCopy()
@@ -37,11 +41,14 @@ func (w *Writer) Commit(ctx context.Context, machine *clusterv1.Machine, update 
 			return fmt.Errorf("writing the in-place update to KThreesConfig %s: %w", config.Name, err)
 		}
 	}
-	if machine.Spec.Version == update.Version {
+	if machineReflects(machine, update) {
 		return nil
 	}
 	desired := w.Machine(machine)
 	desired.Spec.Version = update.Version
+	if after := update.RestartedAfter; !after.IsZero() {
+		desired.Annotations[controlplanev1.RestartedAfterAnnotation] = after.UTC().Format(time.RFC3339)
+	}
 	if err := w.applyMachine(ctx, desired); err != nil {
 		return err
 	}

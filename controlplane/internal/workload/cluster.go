@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/localvolume"
 	"github.com/capk3s/capk3s/internal/nodetask"
 	"github.com/capk3s/capk3s/internal/remote/etcdprobe"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -42,6 +43,9 @@ type Cluster interface {
 
 	// AllNodes lists all Nodes from the API server.
 	AllNodes(ctx context.Context) ([]corev1.Node, error)
+
+	// LocalVolumes lists the bound volumes on the Nodes' disks from the API server.
+	LocalVolumes(ctx context.Context) ([]localvolume.Volume, error)
 
 	CreateNode(ctx context.Context, node *corev1.Node) error
 

@@ -19,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/localvolume"
 	"github.com/capk3s/capk3s/internal/nodetask"
 	"github.com/capk3s/capk3s/internal/remote/etcdprobe"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -135,6 +136,15 @@ func (r *Remote) AllNodes(ctx context.Context) ([]corev1.Node, error) {
 		return nil, fmt.Errorf("listing the Nodes of Cluster %s: %w", r.Cluster.Name, err)
 	}
 	return nodes.Items, nil
+}
+
+// LocalVolumes implements [Cluster].
+func (r *Remote) LocalVolumes(ctx context.Context) (volumes []localvolume.Volume, err error) {
+	err = r.uncached(ctx, func(c client.Client) error {
+		volumes, err = localvolume.List(ctx, c)
+		return err
+	})
+	return volumes, err
 }
 
 // CreateNode implements [Cluster].

@@ -75,9 +75,10 @@ type Executor struct {
 	// Host must name the image of the record's Version.
 	Host nodetask.Host
 
-	// Files returns the files to change, given the host's config.yaml. It is called only if the record has settings, and never
-	// for a worker, because settings can contain the servers' secrets.
-	Files func(ctx context.Context, config []byte) ([]rendered.File, error)
+	// Files returns the files to change, given the host's config.yaml and those of Paths that exist. It is called only if the record
+	// has settings, and never for a worker, because settings can contain the servers' secrets.
+	Files func(ctx context.Context, host map[string][]byte) ([]rendered.File, error)
+	Paths []string
 }
 
 // Run runs an action for a saved record. last is the result of the previous call, or zero.
@@ -140,20 +141,22 @@ func (e Executor) finish(ctx context.Context, runner nodetask.Runner, r Record) 
 
 // files returns the files to stage, or nil if the host's config.yaml has not been read yet.
 func (e Executor) files(ctx context.Context, runner nodetask.Runner) ([]updatetask.File, error) {
-	read, done, err := runner.Read(ctx, e.Host, k3s.ConfigPath)
+	read, done, err := runner.Read(ctx, e.Host, append([]string{k3s.ConfigPath}, e.Paths...)...)
 	if !done {
 		return nil, err
 	}
 	if read[k3s.ConfigPath] == nil {
 		return nil, errors.New("the host has no " + k3s.ConfigPath + ", so its settings cannot be changed. Replace the Machine")
 	}
-	changed, err := e.Files(ctx, read[k3s.ConfigPath])
+	changed, err := e.Files(ctx, read)
 	if err != nil {
 		return nil, err
 	}
 	files := make([]updatetask.File, 0, len(changed))
 	for _, file := range changed {
-		files = append(files, updatetask.File{Path: file.Path, Content: file.Content, Mode: file.Mode, Remove: file.Content == nil, Previous: read[file.Path]})
+		files = append(files, updatetask.File{
+			Path: file.Path, Content: file.Content, Mode: file.Mode, Remove: file.Content == nil, Previous: read[file.Path], Pod: file.Pod,
+		})
 	}
 	return files, nil
 }

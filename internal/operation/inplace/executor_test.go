@@ -39,7 +39,7 @@ func TestExecutor_SendsSettingsOnlyToAServer(t *testing.T) {
 	for _, worker := range []bool{false, true} {
 		runner := &recordingRunner{}
 		e := Executor{Host: nodetask.Host{Worker: worker}, Runner: func(context.Context) (nodetask.Runner, error) { return runner, nil }}
-		e.Files = func(context.Context, []byte) ([]rendered.File, error) {
+		e.Files = func(context.Context, map[string][]byte) ([]rendered.File, error) {
 			return []rendered.File{{Path: k3s.ConfigPath, Content: []byte(secret)}}, nil
 		}
 		require.NoError(t, e.Run(t.Context(), Record{ID: "a", Settings: &Settings{}}, Stage, Result{}, time.Time{}).Err)

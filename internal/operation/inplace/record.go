@@ -9,8 +9,8 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/nodetask"
 	"github.com/capk3s/capk3s/internal/operation"
@@ -61,6 +61,12 @@ type Record struct {
 	// Settings is nil if the settings do not change. It is recorded because the spec can change while the host applies it.
 	Settings *Settings `json:"settings,omitempty"`
 
+	// RestartedAfter is when the update began, if the user has requested a restart or a CA rotation. Otherwise it is zero.
+	RestartedAfter metav1.Time `json:"restartedAfter,omitzero"`
+
+	// LoadsCAs is true if K3s gets the CAs of a rotation when it restarts.
+	LoadsCAs bool `json:"loadsCAs,omitempty"`
+
 	// TimeoutSeconds limits each start of K3s. Zero selects the default.
 	TimeoutSeconds int32 `json:"timeoutSeconds,omitempty"`
 
@@ -77,18 +83,13 @@ type Record struct {
 	Refusals int `json:"refusals,omitempty"`
 }
 
-// Settings holds the parts of a KThreesConfigSpec that an update can change.
-type Settings struct {
-	ServerConfig bootstrapv1.ServerConfig `json:"serverConfig,omitzero"`
-	AgentConfig  bootstrapv1.AgentConfig  `json:"agentConfig,omitzero"`
-}
-
-// Apply returns a shallow copy of a spec with these settings.
-func (s *Settings) Apply(spec *bootstrapv1.KThreesConfigSpec) *bootstrapv1.KThreesConfigSpec {
-	applied := *spec
-	applied.ServerConfig = s.ServerConfig
-	applied.AgentConfig = s.AgentConfig
-	return &applied
+// LastStart returns when a Machine was created or, if that is later, when K3s was last restarted on it at the user's request.
+func LastStart(machine *clusterv1.Machine) time.Time {
+	restarted, err := time.Parse(time.RFC3339, machine.Annotations[controlplanev1.RestartedAfterAnnotation])
+	if err == nil && restarted.After(machine.CreationTimestamp.Time) {
+		return restarted
+	}
+	return machine.CreationTimestamp.Time
 }
 
 // Digest returns a short hash of everything in a spec that can change the result of an update.

@@ -21,6 +21,7 @@ var kinds = []struct {
 	scope          meta.RESTScope
 }{
 	{corev1.SchemeGroupVersion, "Node", "nodes", meta.RESTScopeRoot},
+	{corev1.SchemeGroupVersion, "PersistentVolume", "persistentvolumes", meta.RESTScopeRoot},
 	{corev1.SchemeGroupVersion, "Pod", "pods", meta.RESTScopeNamespace},
 	{corev1.SchemeGroupVersion, "Secret", "secrets", meta.RESTScopeNamespace},
 	{corev1.SchemeGroupVersion, "ServiceAccount", "serviceaccounts", meta.RESTScopeNamespace},

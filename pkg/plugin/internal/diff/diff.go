@@ -33,8 +33,8 @@ spec.rollout.rotateTokensAfter restarts K3s on the servers but replaces no machi
 
 With the rollout strategy InPlace, the command names the fields that restart K3s and the fields that require a new server (in
 JSON: "restartFields" and "replaceFields"). Each outdated server is listed under "machinesToRestart", "machinesToReplace" or
-"machinesWaiting". If the fallback is not Replace and one server would need a replacement, all servers wait. A CA rotation
-then does not start. The command does not check the feature gate InPlaceUpdates or the hosts.
+"machinesWaiting". If the fallback is not Replace and one server would need a replacement, all servers wait.
+The command does not check the feature gate InPlaceUpdates or the hosts.
 
 Outdated workers are always listed as replaced. If only their version changes and an ExtensionConfig offers in-place updates,
 the command adds that Cluster API may update them in place instead (in JSON: "mayUpdateInPlace").

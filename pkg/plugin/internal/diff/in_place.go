@@ -15,19 +15,20 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/operation/inplace"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/outdated"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 )
 
-// requests returns the reasons why the changed control plane requests new servers, as [outdated.Requests] does. It includes an
-// earlier request for a CA rotation that the live strategy has kept from starting.
+// requests returns the reasons why the changed control plane affects all servers, as [outdated.Requests] does. It includes an
+// earlier request for a CA rotation that has not finished in place.
 func (c *comparison) requests(changed *controlplanev1.KThreesControlPlane, servers []clusterv1.Machine) []string {
 	live := c.KThrees().DeepCopy()
 	rollout := &live.Spec.Rollout
-	// A CA rotation replaces all servers, so it has not finished if a server is older than the request.
+	// A CA rotation restarts all servers, so it has not finished if a server was started before the request.
 	if !rollout.Strategy.ReplacesMachines() && slices.ContainsFunc(servers, func(server clusterv1.Machine) bool {
-		return server.CreationTimestamp.Before(&rollout.RotateCAsAfter)
+		return inplace.LastStart(&server).Before(rollout.RotateCAsAfter.Time)
 	}) {
 		rollout.RotateCAsAfter = metav1.Time{}
 	}
@@ -39,9 +40,9 @@ func (c *comparison) compareInPlace(ctx context.Context, o *objectDiff, changed 
 	spec, ofAll := &changed.Spec, c.requests(changed, servers)
 	mayReplace := spec.Rollout.Strategy.ReplacesMachines()
 	// Without a change of rotateCAsAfter, only a restore remains. A restore replaces the servers with every strategy.
-	if restore := outdated.Requests(changed, changed, c.now); !mayReplace && len(ofAll) > len(restore) {
-		o.BlockedFields, ofAll = []string{outdated.CARotationField}, restore
-	}
+	restore := outdated.Requests(changed, changed, c.now)
+	rotatesInPlace := !mayReplace && len(ofAll) > len(restore)
+	replacesAll := len(restore) > 0 || mayReplace && len(ofAll) > 0
 	record := initialization.Parse(c.KThrees()).Record
 	for i := range servers {
 		if !servers[i].DeletionTimestamp.IsZero() {
@@ -52,13 +53,12 @@ func (c *comparison) compareInPlace(ctx context.Context, o *objectDiff, changed 
 			return err
 		}
 		server.PreviousCAs = record != nil && slices.Contains(record.FormerCAs, servers[i].Name)
+		machine := affectedMachine{Machine: servers[i].Name, Reasons: append(outdated.Reasons(spec, server, c.now), ofAll...)}
+		server.PreviousCAs = server.PreviousCAs || rotatesInPlace
 		fields := outdated.Compare(spec, server, c.now)
-		machine := affectedMachine{
-			Machine: servers[i].Name, Reasons: append(outdated.Reasons(spec, server, c.now), ofAll...),
-			RestartFields: fields.Restart, ReplaceFields: fields.Replace,
-		}
+		machine.RestartFields, machine.ReplaceFields = fields.Restart, fields.Replace
 		switch {
-		case len(ofAll) > 0, mayReplace && len(fields.Replace) > 0:
+		case replacesAll, mayReplace && len(fields.Replace) > 0:
 			o.Replaced = append(o.Replaced, machine)
 		case len(fields.Replace) > 0:
 			o.Waiting, o.BlockedFields = append(o.Waiting, machine), append(o.BlockedFields, fields.Replace...)
@@ -69,6 +69,7 @@ func (c *comparison) compareInPlace(ctx context.Context, o *objectDiff, changed 
 	o.BlockedFields = slices.Compact(slices.Sorted(slices.Values(o.BlockedFields)))
 	if len(o.Waiting) > 0 {
 		o.Waiting, o.Restarted = append(o.Waiting, o.Restarted...), nil
+		o.allowReplacement = inplace.AllowReplacement(c.Cluster)
 	}
 	if len(o.Restarted) > 0 && len(servers) == 1 {
 		o.Outage = target.RestartOutage(1, false)
@@ -80,8 +81,8 @@ func (c *comparison) compareInPlace(ctx context.Context, o *objectDiff, changed 
 func (d *specDiff) blockedError() error {
 	for _, o := range d.Objects {
 		if len(o.BlockedFields) > 0 {
-			return fmt.Errorf("the operator would not apply the change of %s, because it requires new servers. Revert the change, or %s",
-				strings.Join(o.BlockedFields, ", "), target.AllowReplacement)
+			return fmt.Errorf("the operator would not apply the change of %s, because it requires new servers. %s. Revert the change, or %s",
+				strings.Join(o.BlockedFields, ", "), inplace.ReplacementErases, o.allowReplacement)
 		}
 	}
 	return nil

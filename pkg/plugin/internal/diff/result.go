@@ -11,8 +11,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
-
-	"github.com/capk3s/capk3s/pkg/outdated"
 )
 
 // specDiff is the result of "diff": the effect that applying the manifests would have on a cluster.
@@ -50,9 +48,12 @@ type objectDiff struct {
 	Outage    string            `json:"apiOutage,omitempty"`
 
 	// BlockedFields lists the fields that require a replacement which the strategy forbids. Waiting lists the servers that would
-	// stay outdated as a result. A blocked CA rotation makes no server wait.
+	// stay outdated as a result.
 	BlockedFields []string          `json:"blockedFields,omitempty"`
 	Waiting       []affectedMachine `json:"machinesWaiting,omitempty"`
+
+	// allowReplacement tells the user how to end that wait.
+	allowReplacement string
 
 	// Deleted is the number of Machines that a lower spec.replicas would delete.
 	Deleted int64 `json:"machinesToDelete,omitempty"`
@@ -91,9 +92,6 @@ func (o *objectDiff) inPlaceText(w io.Writer) {
 	}
 	if len(o.Waiting) > 0 {
 		fmt.Fprintln(w, "No server would be updated, because the rollout strategy forbids replacing Machines.")
-	}
-	if slices.Contains(o.BlockedFields, outdated.CARotationField) {
-		fmt.Fprintln(w, "The CA rotation would wait, because the rollout strategy forbids replacing Machines.")
 	}
 	if o.MayUpdateInPlace {
 		fmt.Fprintln(w, "Only the version changes, so Cluster API may update these machines in place instead. That requires a matching "+

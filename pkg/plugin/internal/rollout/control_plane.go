@@ -21,17 +21,20 @@ import (
 type serverGroup struct{ *target.Scope }
 
 func (s serverGroup) volumeWarnings(ctx context.Context) []string {
+	if s.RestartsServers() {
+		return nil
+	}
 	return s.VolumeWarnings(ctx, util.IsControlPlaneMachine)
 }
 
 func (s serverGroup) restart(ctx context.Context, now time.Time) (*output.Change, error) {
-	if err := s.checkRestart(now); err != nil {
+	if err := s.checkRestart(ctx, now); err != nil {
 		return nil, err
 	}
 	cp, after := s.Fields(), metav1.NewTime(now.UTC().Truncate(time.Second))
 	result := &output.Change{
 		Action: "restart", Kind: cp.Kind.Name, Field: "spec.rollout.after", Value: after.Format(time.RFC3339),
-		Note: "All existing servers will be replaced, one at a time." + s.Fields().OutageNote + " To wait for the rollout, run: " + s.RolloutCommand("status"),
+		Note: s.restartEffect() + " To wait for the rollout, run: " + s.RolloutCommand("status"),
 	}
 	// For a Cluster with a topology, set rollout.after in the topology, because the topology controller would revert a direct
 	// change to the control plane. If the ClusterClass uses the v1beta1 or v1beta2 control plane API, the topology controller
@@ -41,6 +44,14 @@ func (s serverGroup) restart(ctx context.Context, now time.Time) (*output.Change
 		return result, output.Patch(ctx, s.Client, s.Cluster, result, func() { s.Cluster.Spec.Topology.ControlPlane.Rollout.After = after })
 	}
 	return result, output.Patch(ctx, s.Client, cp.Object, result, func() { *cp.After = after })
+}
+
+func (s serverGroup) restartEffect() string {
+	if !s.RestartsServers() {
+		return "All existing servers will be replaced, one at a time." + s.Fields().OutageNote
+	}
+	return "K3s will restart on each server, one at a time." + s.RestartNote() +
+		" A restart does not run the bootstrap commands again, and does not apply new data in a referenced Secret."
 }
 
 // hasOlderClass reports whether the cluster's ClusterClass uses the v1beta1 or v1beta2 control plane API, which have no
@@ -55,7 +66,7 @@ func (s serverGroup) hasOlderClass() bool {
 }
 
 // checkRestart returns an error if a restart would have no effect or would overwrite a scheduled rollout.
-func (s serverGroup) checkRestart(now time.Time) error {
+func (s serverGroup) checkRestart(ctx context.Context, now time.Time) error {
 	after := *s.Fields().After
 	if s.Cluster.Spec.Topology.IsDefined() && !s.Cluster.Spec.Topology.ControlPlane.Rollout.After.IsZero() {
 		after = s.Cluster.Spec.Topology.ControlPlane.Rollout.After
@@ -63,7 +74,7 @@ func (s serverGroup) checkRestart(now time.Time) error {
 	if after.After(now) {
 		return scheduledRolloutError(s.Fields().String(), after.Time)
 	}
-	return s.CheckServersReplaceable()
+	return s.CheckServersCanRollOut(ctx)
 }
 
 func (s serverGroup) pause(ctx context.Context) (*output.Change, error) {
@@ -125,7 +136,7 @@ func (s serverGroup) readRollout(ctx context.Context) (*rolloutState, error) {
 	if state.paused == "" {
 		state.stopped = target.DescribeCondition(s.StoppedRollout())
 	}
-	// A CA rotation replaces all servers, so treat servers created before rotateCAsAfter as outdated once that time has passed.
+	// A CA rotation affects all servers, so treat servers started before rotateCAsAfter as outdated once that time has passed.
 	// Otherwise the rollout would look complete before the operator has started the rotation.
 	if rotation := cp.RotateCAsAfter.Time; rotation.Before(time.Now()) {
 		state.after = latest(state.after, rotation)

@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/operation/inplace"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 )
@@ -42,8 +43,8 @@ type rolloutState struct {
 	// stopped says why an in-place rollout needs the user's attention, or is empty.
 	stopped string
 
-	// after is the effective rollout.after time, or zero if it is not set. Machines created before this time must be replaced.
-	// The time may be in the future.
+	// after is the effective rollout.after time, or zero if it is not set. Machines created before this time must be replaced
+	// or restarted. The time may be in the future.
 	after time.Time
 
 	// reported holds the total, up-to-date and available replica counts from the object's status. The rollout is complete only
@@ -105,16 +106,16 @@ func (r *rolloutState) countPods() rolloutCounts {
 }
 
 func (r *rolloutState) isOld(machine *clusterv1.Machine) bool {
-	created := machine.CreationTimestamp
+	started := inplace.LastStart(machine)
 	if i := slices.IndexFunc(r.sets, func(set clusterv1.MachineSet) bool { return metav1.IsControlledBy(machine, &set) }); i >= 0 {
 		if revisionOf(r.sets[i]) < revisionOf(*r.newestSet()) {
 			return true
 		}
 		// For a MachineDeployment, Cluster API compares rollout.after with the creation time of the MachineSet, not of the
 		// Machine.
-		created = r.sets[i].CreationTimestamp
+		started = r.sets[i].CreationTimestamp.Time
 	}
-	return created.Time.Before(r.after) || !machine.DeletionTimestamp.IsZero() || conditions.IsFalse(machine, clusterv1.MachineUpToDateCondition)
+	return started.Before(r.after) || !machine.DeletionTimestamp.IsZero() || conditions.IsFalse(machine, clusterv1.MachineUpToDateCondition)
 }
 
 // newestSet returns the MachineSet with the highest revision, or nil if there is none.
@@ -237,7 +238,9 @@ func (r *rolloutState) details() []string {
 	}
 	// Add each Machine's Deleting message, because no other condition names the Pods that block a drain.
 	for i := range r.machines {
-		if c := conditions.Get(&r.machines[i], clusterv1.MachineDeletingCondition); c != nil && c.Status == metav1.ConditionTrue && c.Message != "" {
+		if c := conditions.Get(&r.machines[i], controlplanev1.MachineWaitingForConsentCondition); c != nil {
+			details = append(details, output.OneLine(c.Message))
+		} else if c := conditions.Get(&r.machines[i], clusterv1.MachineDeletingCondition); c != nil && c.Status == metav1.ConditionTrue && c.Message != "" {
 			details = append(details, "Machine "+r.machines[i].Name+": "+output.OneLine(c.Message))
 		}
 	}

@@ -61,11 +61,15 @@ func Command(c *cli.Env) *cobra.Command {
 
 func restartCommand(c *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
-		Use: "restart", Short: "Replace every Machine in a rolling update",
+		Use: "restart", Short: "Replace every Machine in a rolling update, or restart K3s in place",
 		Long: `Replace every Machine of a control plane or a MachineDeployment in a rolling update, by setting spec.rollout.after to the
 current time. Servers are replaced one at a time, and workers according to their rollout strategy. The join token and the
 certificate authorities do not change. The command fails if the object is paused, is being deleted, or has a rollout.after in
-the future. It also fails for a control plane with the rollout strategy InPlace, unless the fallback is Replace.
+the future. It also fails if the rollout requires a free existing host, and the pool has none.
+
+With the rollout strategy InPlace and the fallback Never, no server is replaced. K3s restarts on one server at a time, and
+Pods keep running. A restart does not run the bootstrap commands again, and does not apply new data in a referenced Secret.
+To apply such data, reference a Secret with a new name. The command fails if the in-place rollout has stopped.
 
 For a hosted control plane, the Pods are replaced one at a time. With a single server, the Kubernetes API is unavailable in
 the meantime. The command fails if spec.replicas is 0, or if the claim with the cluster's data is being deleted.

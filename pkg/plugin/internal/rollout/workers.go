@@ -43,6 +43,11 @@ func (g *workerGroup) String() string {
 	return target.KindMachineDeployment.Name + " " + client.ObjectKeyFromObject(g.deployment).String()
 }
 
+// scope returns a scope without a control plane.
+func (g *workerGroup) scope() *target.Scope {
+	return &target.Scope{Client: g.client, Cluster: g.cluster}
+}
+
 func (g *workerGroup) rolloutCommand(verb string) string {
 	return g.client.RolloutCommand(verb, g.Reference().String(), g.deployment.Namespace)
 }
@@ -88,6 +93,9 @@ func (g *workerGroup) restart(ctx context.Context, now time.Time) (*output.Chang
 		return nil, fmt.Errorf("nothing would be replaced, because %s", g.whyPaused())
 	case planned.After(now):
 		return nil, scheduledRolloutError(g.String(), planned)
+	}
+	if err := g.scope().CheckSpareWorkerHost(ctx, g.deployment); err != nil {
+		return nil, err
 	}
 	after := metav1.NewTime(now.UTC().Truncate(time.Second))
 	result := &output.Change{
@@ -194,7 +202,7 @@ func (g *workerGroup) readRollout(ctx context.Context) (*rolloutState, error) {
 }
 
 func (g *workerGroup) volumeWarnings(ctx context.Context) []string {
-	return (&target.Scope{Client: g.client, Cluster: g.cluster}).VolumeWarnings(ctx, func(machine *clusterv1.Machine) bool {
+	return g.scope().VolumeWarnings(ctx, func(machine *clusterv1.Machine) bool {
 		return machine.Labels[clusterv1.MachineDeploymentNameLabel] == g.deployment.Name
 	})
 }

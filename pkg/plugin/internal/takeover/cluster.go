@@ -70,7 +70,7 @@ func (t *clusterTakeover) findOutdated(spec *controlplanev1.KThreesControlPlaneS
 	case strategy.Type == controlplanev1.InPlace && outdated.Compare(spec, server, now).InPlace():
 		t.addFinding(about, reasons, "would update the Machine in place, which restarts K3s")
 	case !strategy.ReplacesMachines():
-		t.addFinding(about, reasons, "would update no server until you revert the change or "+target.AllowReplacement)
+		t.addFinding(about, reasons, "would update no server until you revert the change or set spec.rollout.strategy.inPlace.fallback to Replace")
 	default:
 		t.Replaced = append(t.Replaced, server.Machine.Name)
 		t.addFinding(about, reasons, "would replace the Machine because it is out of date. Newer releases of cluster-api-k3s would also replace it")

@@ -23,6 +23,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/input"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -205,7 +206,7 @@ func (s *Scope) Supervisor(ctx context.Context, now time.Time) (*k3s.Supervisor,
 func scheme() *runtime.Scheme {
 	s := runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{
-		corev1.AddToScheme, appsv1.AddToScheme, clusterv1.AddToScheme, runtimev1.AddToScheme, controlplanev1.AddToScheme,
+		corev1.AddToScheme, appsv1.AddToScheme, clusterv1.AddToScheme, runtimev1.AddToScheme, controlplanev1.AddToScheme, infrav1.AddToScheme,
 	} {
 		if err := add(s); err != nil {
 			panic(err) // Registration can fail only through a programming error.

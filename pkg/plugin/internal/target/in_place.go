@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
@@ -12,12 +13,24 @@ import (
 	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
 )
 
-// AllowReplacement tells the user how to let an InPlace rollout replace Machines.
-const AllowReplacement = "set spec.rollout.strategy.inPlace.fallback to Replace"
-
 // UpdatesInPlace reports whether the rollout strategy is InPlace.
 func (s *Scope) UpdatesInPlace() bool {
 	return s.Fields().Strategy.Type == controlplanev1.InPlace
+}
+
+// RestartsServers reports whether a requested restart or a CA rotation restarts K3s on the servers, instead of replacing them.
+func (s *Scope) RestartsServers() bool {
+	strategy := s.Fields().Strategy
+	return !strategy.ReplacesMachines()
+}
+
+// RestartNote returns a sentence, with a leading space, if restarting the servers interrupts the API.
+func (s *Scope) RestartNote() string {
+	cp := s.Fields()
+	if outage := RestartOutage(int(ptr.Deref(cp.Replicas.Desired, 1)), cp.ExternalDatastore); outage != "" {
+		return " " + outage + "."
+	}
+	return ""
 }
 
 // UpdateCondition returns the UpdatingInPlace condition. It returns nil if the condition is missing, or describes a previous spec
@@ -64,30 +77,12 @@ func (s *Scope) StoppedRollout() *metav1.Condition {
 	return nil
 }
 
-// StoppedUpdates is like [Scope.StoppedRollout], but ignores a CA rotation that waits for the fallback. That is the only
-// cause of ReplacementRequired while all servers are up to date, and it does not block their updates.
-func (s *Scope) StoppedUpdates() *metav1.Condition {
-	c := s.StoppedRollout()
-	if c != nil && c.Reason == controlplanev1.ReplacementRequiredReason && !conditions.IsTrue(s.Fields().Object, controlplanev1.RollingOutCondition) {
-		return nil
-	}
-	return c
-}
-
 // DescribeCondition returns a condition's reason and message, or "" for nil.
 func DescribeCondition(c *metav1.Condition) string {
 	if c == nil {
 		return ""
 	}
 	return fmt.Sprintf("%s: %s", c.Reason, output.OneLine(c.Message))
-}
-
-// FallbackAdvice tells the user how to allow replacements, in the object that defines the control plane's strategy.
-func (s *Scope) FallbackAdvice() string {
-	if s.Cluster.Spec.Topology.IsDefined() {
-		return AllowReplacement + " through ClusterClass " + s.Cluster.Spec.Topology.ClassRef.Name
-	}
-	return AllowReplacement
 }
 
 // RestartOutage describes the API outage that restarting one server at a time causes, or returns "" if there is none.

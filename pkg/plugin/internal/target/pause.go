@@ -1,6 +1,7 @@
 package target
 
 import (
+	"context"
 	"fmt"
 
 	"k8s.io/utils/ptr"
@@ -11,9 +12,9 @@ import (
 // TopologyManager is the field manager of Cluster API's topology controller.
 const TopologyManager = "capi-topology"
 
-// CheckServersReplaceable returns an error if the control plane is paused or being deleted, if its strategy forbids replacements,
-// or if its Pods cannot be restarted.
-func (s *Scope) CheckServersReplaceable() error {
+// CheckServersCanRollOut returns an error if the control plane is paused or being deleted, if its Pods cannot be restarted, if its
+// in-place updates have stopped, or if its pool has no host for a new server.
+func (s *Scope) CheckServersCanRollOut(ctx context.Context) error {
 	switch cp := s.Fields(); {
 	case !cp.Meta.DeletionTimestamp.IsZero():
 		return fmt.Errorf("%s is being deleted, so its servers cannot be replaced", cp)
@@ -21,9 +22,10 @@ func (s *Scope) CheckServersReplaceable() error {
 		return fmt.Errorf("nothing would be replaced, because %s", s.WhyPaused())
 	case s.WhyNotRestartable() != "":
 		return fmt.Errorf("nothing was changed in %s: %s", cp, s.WhyNotRestartable())
-	case !cp.Strategy.ReplacesMachines():
-		return fmt.Errorf("nothing was changed. This command replaces all servers, which the rollout strategy InPlace of %s forbids. To allow it, %s",
-			cp, s.FallbackAdvice())
+	case !s.RestartsServers():
+		return s.CheckSpareHost(ctx)
+	case s.StoppedRollout() != nil:
+		return fmt.Errorf("nothing was changed, because the rollout of %s has stopped. %s", cp, DescribeCondition(s.StoppedRollout()))
 	}
 	return nil
 }

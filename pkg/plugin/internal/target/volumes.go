@@ -15,27 +15,22 @@ import (
 	"sigs.k8s.io/cluster-api/util/kubeconfig"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/capk3s/capk3s/internal/localvolume"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
 )
 
-const (
-	provisionerAnnotation = "pv.kubernetes.io/provisioned-by"
-	nodeAnnotation        = "local.path.provisioner/selected-node"
-	localPathProvisioner  = "rancher.io/local-path"
+// volumesTimeout keeps an unreachable cluster from delaying a command that only warns.
+const volumesTimeout = 10 * time.Second
 
-	// volumesTimeout keeps an unreachable cluster from delaying a command that only warns.
-	volumesTimeout = 10 * time.Second
-)
-
-// VolumeWarnings returns a warning for each bound local-path volume on the Node of an affected Machine. A failure to check is a
+// VolumeWarnings returns a warning for each bound local volume on the Node of an affected Machine. A failure to check is a
 // warning too. The scope needs no control plane.
 func (s *Scope) VolumeWarnings(ctx context.Context, affected func(*clusterv1.Machine) bool) []string {
 	machines, err := s.Machines(ctx, &client.ListOptions{})
-	machineOf := map[string]string{}
+	machineOf := map[string]*clusterv1.Machine{}
 	for i := range machines {
 		if machine := &machines[i]; machine.Status.NodeRef.IsDefined() && affected(machine) {
-			machineOf[machine.Status.NodeRef.Name] = machine.Name
+			machineOf[machine.Status.NodeRef.Name] = machine
 		}
 	}
 	var volumes []corev1.PersistentVolume
@@ -47,11 +42,16 @@ func (s *Scope) VolumeWarnings(ctx context.Context, affected func(*clusterv1.Mac
 	}
 	var warnings []string
 	for i := range volumes {
-		volume := &volumes[i]
-		if machine, claim := machineOf[nodeOf(volume)], volume.Spec.ClaimRef; machine != "" && claim != nil && volume.Status.Phase == corev1.VolumeBound {
-			warnings = append(warnings, output.OneLine(fmt.Sprintf("replacing or removing Machine %s deletes the data of claim %s/%s, in the local-path volume %s",
-				machine, claim.Namespace, claim.Name, volume.Name)))
+		volume, isLocal := localvolume.Of(&volumes[i])
+		machine := machineOf[volume.Node]
+		if !isLocal || machine == nil {
+			continue
 		}
+		warning := fmt.Sprintf("replacing or removing Machine %s deletes the data of claim %s, in the local volume %s", machine.Name, volume.Claim, volume.Name)
+		if localvolume.Protects(machine.Annotations) && !localvolume.HasConsent(machine) {
+			warning += ". Its deletion waits until you run: " + localvolume.ConsentCommand(machine)
+		}
+		warnings = append(warnings, output.OneLine(warning))
 	}
 	slices.Sort(warnings)
 	return warnings
@@ -78,25 +78,4 @@ func (s *Scope) listVolumes(ctx context.Context) ([]corev1.PersistentVolume, err
 		return nil, err
 	}
 	return list.Items, nil
-}
-
-// nodeOf returns the Node of a local-path volume. It returns "" for any other volume, and for one on a shared file system.
-func nodeOf(volume *corev1.PersistentVolume) string {
-	affinity := volume.Spec.NodeAffinity
-	if volume.Annotations[provisionerAnnotation] != localPathProvisioner || affinity == nil || affinity.Required == nil {
-		return ""
-	}
-	if node := volume.Annotations[nodeAnnotation]; node != "" {
-		return node
-	}
-	// Older versions of the provisioner set only the affinity.
-	for _, term := range affinity.Required.NodeSelectorTerms {
-		for _, requirement := range slices.Concat(term.MatchExpressions, term.MatchFields) {
-			namesNode := requirement.Key == corev1.LabelHostname || requirement.Key == metav1.ObjectNameField
-			if namesNode && len(requirement.Values) == 1 {
-				return requirement.Values[0]
-			}
-		}
-	}
-	return ""
 }

@@ -152,7 +152,7 @@ func planClusterUpgrade(ctx context.Context, m *target.Management, key client.Ob
 		for _, v := range slices.Concat(steps...) {
 			waitsFor = cmp.Or(waitsFor, v.waitsFor(version))
 		}
-		if waitsFor == "" && s.StoppedUpdates() == nil {
+		if waitsFor == "" && s.StoppedRollout() == nil {
 			plan.State = upgradeDone
 			return plan
 		}
@@ -215,7 +215,7 @@ func checkUpgrade(ctx context.Context, s *target.Scope, steps [][]*versionedObje
 	case s.WhyNotRestartable() != "":
 		return refusal.New(upgradeRefused, "%s", s.WhyNotRestartable())
 	case started || *steps[0][0].version == version:
-		if stopped := s.StoppedUpdates(); stopped != nil {
+		if stopped := s.StoppedRollout(); stopped != nil {
 			return refusal.New(upgradeRefused, "%s", target.DescribeCondition(stopped))
 		}
 		return nil
@@ -225,6 +225,9 @@ func checkUpgrade(ctx context.Context, s *target.Scope, steps [][]*versionedObje
 		return refusal.New(upgradeRefused, "the operator cannot apply the control plane's spec. For details, run: %s", s.Command("status"))
 	}
 	if err := checkInPlaceUpgrade(s); err != nil {
+		return err
+	}
+	if err := checkSpareHosts(ctx, s, steps, version); err != nil {
 		return err
 	}
 	if err := checkEtcdUpgrade(ctx, s, version); err != nil {
@@ -242,6 +245,23 @@ func checkUpgrade(ctx context.Context, s *target.Scope, steps [][]*versionedObje
 		}
 		if err != nil {
 			return err
+		}
+	}
+	return nil
+}
+
+// checkSpareHosts returns a [*refusal.Error] if a new Machine of the upgrade would wait for an existing host.
+func checkSpareHosts(ctx context.Context, s *target.Scope, steps [][]*versionedObject, version string) error {
+	if !upgradesInPlace(s) {
+		if err := s.CheckSpareHost(ctx); err != nil {
+			return err
+		}
+	}
+	for _, v := range slices.Concat(steps...) {
+		if deployment, ok := v.object.(*clusterv1.MachineDeployment); ok && *v.version != version {
+			if err := s.CheckSpareWorkerHost(ctx, deployment); err != nil {
+				return err
+			}
 		}
 	}
 	return nil

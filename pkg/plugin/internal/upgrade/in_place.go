@@ -6,6 +6,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/operation/inplace"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 	"github.com/capk3s/capk3s/pkg/refusal"
@@ -34,9 +35,10 @@ func upgradeNote(s *target.Scope) string {
 // because a new version clears it.
 func checkInPlaceUpgrade(s *target.Scope) error {
 	if cp := s.Fields(); !upgradesInPlace(s) && !cp.Strategy.ReplacesMachines() {
-		return refusal.New(upgradeRefused, "servers with install.airGapped cannot be upgraded in place: %s", s.FallbackAdvice())
+		return refusal.New(upgradeRefused, "servers with install.airGapped cannot be upgraded in place. %s. To allow that, %s",
+			inplace.ReplacementErases, inplace.AllowReplacement(s.Cluster))
 	}
-	if c := s.StoppedUpdates(); c != nil && !target.IsUpdateFailure(c.Reason) {
+	if c := s.StoppedRollout(); c != nil && !target.IsUpdateFailure(c.Reason) {
 		return refusal.New(upgradeRefused, "%s", target.DescribeCondition(c))
 	}
 	return nil

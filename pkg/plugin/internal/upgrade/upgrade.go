@@ -107,6 +107,8 @@ server, the Kubernetes API is unavailable during the restart. A cluster fails wi
 UpdatingInPlace reports RolledBack, UpdateFailed, UpdateOverdue, ReplacementRequired or InPlaceUpdatesDisabled. After
 UpdateRefused, the command keeps waiting, because the operator tries again.
 
+A cluster on existing hosts is refused if the upgrade requires a free host, and the pool has none.
+
 The Pods of a hosted control plane are replaced one at a time. With a single server, the Kubernetes API is unavailable in the
 meantime. A hosted cluster is refused if it is scaled to zero, if its condition ResourcesReady is false, or if you cannot
 read its control plane.
