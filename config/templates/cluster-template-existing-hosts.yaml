@@ -17,6 +17,15 @@ spec:
   controlPlaneEndpoint:
     host: ${CONTROL_PLANE_ENDPOINT_IP}
     port: 6443
+  infrastructureRef:
+    apiGroup: infrastructure.cluster.x-k8s.io
+    kind: KThreesSSHCluster
+    name: ${CLUSTER_NAME}
+---
+apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1
+kind: KThreesSSHCluster
+metadata:
+  name: ${CLUSTER_NAME}
 ---
 apiVersion: controlplane.cluster.x-k8s.io/v1beta4
 kind: KThreesControlPlane
@@ -27,10 +36,15 @@ spec:
   version: ${KUBERNETES_VERSION}
   rollout:
     strategy:
-      type: RollingUpdate
+      type: InPlace
+      inPlace:
+        fallback: Never # Replace allows changes that erase the hosts.
       rollingUpdate:
-        maxSurge: ${CONTROL_PLANE_MAX_SURGE:=0} # 0 needs three servers. 1 needs a spare host.
+        maxSurge: ${CONTROL_PLANE_MAX_SURGE:=0} # For replacements. With 1, or fewer than three servers, they need a spare host.
   machineTemplate:
+    metadata:
+      annotations: # A rollout waits for your consent before it deletes local volumes.
+        controlplane.cluster.x-k8s.io/k3s-protect-local-volumes: "true"
     spec:
       infrastructureRef:
         apiGroup: infrastructure.cluster.x-k8s.io
@@ -126,6 +140,9 @@ spec:
       type: RollingUpdate
       rollingUpdate: {maxSurge: 0, maxUnavailable: 1}
   template:
+    metadata:
+      annotations: # A rollout waits for your consent before it deletes local volumes.
+        controlplane.cluster.x-k8s.io/k3s-protect-local-volumes: "true"
     spec:
       clusterName: ${CLUSTER_NAME}
       version: ${KUBERNETES_VERSION}

@@ -98,6 +98,11 @@ func (p *provider) classTemplates(objects map[string]*yaml.Node) []classTemplate
 	} else {
 		at(control, "kthreesConfigSpec", "agentConfig")
 		config := object(text("kthreesConfigSpec"), at(control, "kthreesConfigSpec"))
+		if p.InPlace {
+			// Never is the default. A class that does not set the field lets a user allow replacements for one cluster.
+			remove(at(control, "rollout", "strategy"), "inPlace")
+			set(config, "rollout", at(control, "rollout"))
+		}
 		machines := specOf(p.Machine.Kind, "-control-plane", "template", "spec")
 		templates = append(templates,
 			classTemplate{"servers", servers, controlPlane, kind, name, nil, config},

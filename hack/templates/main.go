@@ -61,7 +61,7 @@ func (p *provider) files() (map[string][]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	if p.ExistingHosts {
+	if p.ExistingHosts && !p.InPlace {
 		return map[string][]byte{"cluster-template-" + p.Name + ".yaml": cluster}, nil
 	}
 	class, err := newClass(p, cluster)

@@ -20,6 +20,7 @@ type provider struct {
 	APIVersion string `yaml:"apiVersion"`
 	Cluster    struct {
 		Kind string    `yaml:"kind"`
+		// Spec is empty if the plain template sets the endpoint in the Cluster.
 		Spec yaml.Node `yaml:"spec"`
 		// Annotations are set only in a hosted flavor.
 		Annotations yaml.Node `yaml:"-"`
@@ -51,8 +52,10 @@ type provider struct {
 	// VirtualIP is true if the servers must announce the endpoint's address themselves, with kube-vip.
 	VirtualIP       bool             `yaml:"virtualIP"`
 	CloudController *cloudController `yaml:"cloudController"`
-	// ExistingHosts is true if the machines are a fixed set of hosts. The flavor then needs no spare host, and has no health checks and no class.
+	// ExistingHosts is true if the machines are a fixed set of hosts. The flavor then needs no spare host, and has no health checks.
 	ExistingHosts bool `yaml:"existingHosts"`
+	// InPlace is true if the flavor updates its hosts in place, and protects their local volumes. Other existing hosts get no class.
+	InPlace bool `yaml:"inPlace"`
 
 	// Hosted describes the provider's hosted flavor. It is nil if there is none.
 	Hosted *hosted `yaml:"hosted"`

@@ -24,7 +24,7 @@ import (
 
 func TestTemplates_ClustersOfTheClusterClassesAreAccepted(t *testing.T) {
 	for name := range flavours {
-		if flavours[name].existingHosts {
+		if flavours[name].withoutClass {
 			continue
 		}
 		t.Run(name, func(t *testing.T) {
@@ -150,6 +150,10 @@ func requireSameAsPlain(t *testing.T, name string, cluster *clusterv1.Cluster, c
 			assert.Equal(t, configAt(t, c.plain, "spec", "template", "spec"), configAt(t, made, "spec", "template", "spec"))
 			continue
 		case flavour.cluster + "Template":
+			if want == nil {
+				// The plain template has the endpoint in the Cluster.
+				want = map[string]any{"controlPlaneEndpoint": one(t, plain, "cluster.x-k8s.io/v1beta2", "Cluster", "example").Object["spec"].(map[string]any)["controlPlaneEndpoint"]}
+			}
 			want = map[string]any{"template": map[string]any{"spec": want}}
 		}
 		assert.JSONEq(t, toJSON(t, want), toJSON(t, got), c.kind)

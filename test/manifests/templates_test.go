@@ -42,8 +42,9 @@ type flavour struct {
 	endpoint bool
 	// chart is that of the cloud controller manager.
 	chart string
-	// existingHosts is true for a flavor without health checks and without a ClusterClass.
+	// existingHosts is true for a flavor without health checks.
 	existingHosts bool
+	withoutClass  bool
 }
 
 const external = "external"
@@ -63,7 +64,7 @@ var flavours = map[string]flavour{
 			ContentFrom: bootstrapv1.FileSource{Secret: bootstrapv1.SecretFileSource{Name: "example-control-plane-azure-json", Key: "control-plane-azure.json"}},
 		}},
 	},
-	"existing-hosts": {infrastructure: "v1alpha1", machine: "KThreesSSHMachineTemplate", endpoint: true, existingHosts: true},
+	"existing-hosts": {infrastructure: "v1alpha1", cluster: "KThreesSSHCluster", machine: "KThreesSSHMachineTemplate", endpoint: true, existingHosts: true},
 	"gcp": {
 		infrastructure: "v1beta1", cluster: "GCPCluster", machine: "GCPMachineTemplate",
 		providerID:  "gce://project/{{ v1.availability_zone }}/{{ v1.local_hostname }}",
@@ -90,7 +91,7 @@ var flavours = map[string]flavour{
 		infrastructure: "v1alpha2", cluster: "ProxmoxCluster", machine: "ProxmoxMachineTemplate",
 		providerID: "proxmox://{{ ds.meta_data.instance_id }}", endpoint: true,
 	},
-	"ssh": {infrastructure: "v1beta2", cluster: "RemoteCluster", machine: "RemoteMachineTemplate", endpoint: true, existingHosts: true},
+	"ssh": {infrastructure: "v1beta2", cluster: "RemoteCluster", machine: "RemoteMachineTemplate", endpoint: true, existingHosts: true, withoutClass: true},
 	"vsphere": {
 		infrastructure: "v1beta2", cluster: "VSphereCluster", machine: "VSphereMachineTemplate", cloudProvider: external,
 		chart: "vsphere-cpi", endpoint: true,
@@ -137,7 +138,7 @@ func TestTemplates_AreAllTested(t *testing.T) {
 	var names, files []string
 	for _, name := range all {
 		names = append(names, "cluster-template-"+name+".yaml")
-		if !flavours[name].existingHosts {
+		if !flavours[name].withoutClass {
 			names = append(names, "cluster-template-"+name+"-topology.yaml", "clusterclass-k3s-"+name+".yaml")
 		}
 		assert.Contains(t, string(doc), "\n| `"+name+"` |")
@@ -160,9 +161,7 @@ func TestTemplates_MakeClustersThatAreAccepted(t *testing.T) {
 			requireReferences(t, objs)
 
 			infrastructure := "infrastructure.cluster.x-k8s.io/" + want.infrastructure
-			if want.cluster != "" {
-				one(t, objs, infrastructure, want.cluster, "example")
-			}
+			one(t, objs, infrastructure, want.cluster, "example")
 			servers := one(t, objs, "controlplane.cluster.x-k8s.io/v1beta4", "KThreesControlPlane", "example-control-plane")
 			workers := one(t, objs, "bootstrap.cluster.x-k8s.io/v1beta4", "KThreesConfigTemplate", "example-md-0")
 			for _, role := range []string{"control-plane", "md-0"} {

@@ -1,0 +1,33 @@
+# A cluster that uses the ClusterClass in clusterclass-k3s-existing-hosts.yaml. Apply that file to the same namespace first.
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: Cluster
+metadata:
+  name: ${CLUSTER_NAME}
+spec:
+  clusterNetwork:
+    pods:
+      cidrBlocks: ["${POD_CIDR:=10.42.0.0/16}"]
+    services:
+      cidrBlocks: ["${SERVICE_CIDR:=10.43.0.0/16}"]
+  topology:
+    classRef:
+      name: k3s-existing-hosts
+    version: ${KUBERNETES_VERSION}
+    controlPlane:
+      replicas: ${CONTROL_PLANE_MACHINE_COUNT:=1}
+    workers:
+      machineDeployments:
+      - class: worker
+        name: md-0
+        replicas: ${WORKER_MACHINE_COUNT:=0}
+    variables:
+    - name: controlPlaneEndpointIP
+      value: ${CONTROL_PLANE_ENDPOINT_IP}
+    - name: kubeVipImage
+      value: ${KUBE_VIP_IMAGE:=ghcr.io/kube-vip/kube-vip:v1.2.3}
+    - name: vipNetworkInterface
+      value: ${VIP_NETWORK_INTERFACE:=""}
+    - name: virtualIP
+      value: ${VIRTUAL_IP:=true}
+    - name: controlPlaneMaxSurge
+      value: ${CONTROL_PLANE_MAX_SURGE:=0}
