@@ -70,7 +70,8 @@ func deploy(ctx context.Context, o options) error {
 	if err := command("make", "deploy-binaries").Run(); err != nil {
 		return fmt.Errorf("building clusterctl and the plugins: %w", err)
 	}
-	if err := writeRepository(o, digest); err != nil {
+	existingHosts := slices.Contains(cluster.infrastructure(o), "k3s")
+	if err := writeRepository(o, digest, existingHosts); err != nil {
 		return fmt.Errorf("writing the provider repository: %w", err)
 	}
 	for _, step := range steps {
@@ -79,6 +80,13 @@ func deploy(ctx context.Context, o options) error {
 		if err := command(filepath.Join(o.directory, "bin", "clusterctl"), step...).Run(); err != nil {
 			return fmt.Errorf("running clusterctl %s: %w", step[0], err)
 		}
+	}
+	if existingHosts {
+		result, err := cluster.registerHooks(ctx)
+		if err != nil {
+			return err
+		}
+		fmt.Println(result)
 	}
 	fmt.Print(nextCommands(cluster, o))
 	return nil

@@ -40,7 +40,7 @@ func (o options) template(flavor string) string {
 }
 
 // writeRepository writes the release's files in the layout of clusterctl's local repositories, and a configuration that names them.
-func writeRepository(o options, digest string) error {
+func writeRepository(o options, digest string, existingHosts bool) error {
 	files, err := release.Build(release.Options{Version: version, Image: o.image, SkipSBOMs: true})
 	if err != nil {
 		return err
@@ -61,6 +61,11 @@ func writeRepository(o options, digest string) error {
 	}
 	if err := addOwnProviders(config, o); err != nil {
 		return fmt.Errorf("adding the providers to your clusterctl.yaml: %w", err)
+	}
+	if existingHosts {
+		if err := enableGates(config); err != nil {
+			return fmt.Errorf("adding the feature gates to your clusterctl.yaml: %w", err)
+		}
 	}
 	// The user's variables can be cloud credentials.
 	return os.WriteFile(o.configFile(), []byte(config.MustString()), 0o600)

@@ -9,17 +9,21 @@ import (
 	"strings"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/clientcmd"
+	runtimev1 "sigs.k8s.io/cluster-api/api/runtime/v1beta2"
 	clusterctlv1 "sigs.k8s.io/cluster-api/cmd/clusterctl/api/v1alpha3"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
 // target is the management cluster, as it was before the deployment.
 type target struct {
+	client    client.Client
 	context   string
+	namespace string
 	nodes     []corev1.Node
 	providers []clusterctlv1.Provider
 }
@@ -33,7 +37,12 @@ func readTarget(ctx context.Context) (*target, error) {
 	if kubeconfig.CurrentContext == "" {
 		return nil, errors.New("no cluster is selected: set KUBECONFIG, or create a cluster as docs/quick-start.md describes")
 	}
-	config, err := clientcmd.NewDefaultClientConfig(*kubeconfig, nil).ClientConfig()
+	selected := clientcmd.NewDefaultClientConfig(*kubeconfig, &clientcmd.ConfigOverrides{})
+	config, err := selected.ClientConfig()
+	if err != nil {
+		return nil, fmt.Errorf("reading the kubeconfig: %w", err)
+	}
+	namespace, _, err := selected.Namespace()
 	if err != nil {
 		return nil, fmt.Errorf("reading the kubeconfig: %w", err)
 	}
@@ -41,7 +50,7 @@ func readTarget(ctx context.Context) (*target, error) {
 
 	config.Timeout = 30 * time.Second
 	scheme := runtime.NewScheme()
-	if err := errors.Join(corev1.AddToScheme(scheme), clusterctlv1.AddToScheme(scheme)); err != nil {
+	if err := errors.Join(corev1.AddToScheme(scheme), appsv1.AddToScheme(scheme), runtimev1.AddToScheme(scheme), clusterctlv1.AddToScheme(scheme)); err != nil {
 		return nil, err
 	}
 	reader, err := client.New(config, client.Options{Scheme: scheme})
@@ -56,7 +65,7 @@ func readTarget(ctx context.Context) (*target, error) {
 	if err := reader.List(ctx, &providers); err != nil && !meta.IsNoMatchError(err) {
 		return nil, fmt.Errorf("listing the installed providers: %w", err)
 	}
-	return &target{context: kubeconfig.CurrentContext, nodes: nodes.Items, providers: providers.Items}, nil
+	return &target{client: reader, context: kubeconfig.CurrentContext, namespace: namespace, nodes: nodes.Items, providers: providers.Items}, nil
 }
 
 // installed returns the version of a provider such as bootstrap-k3s, or "" if it is not installed.
