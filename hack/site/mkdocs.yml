@@ -51,6 +51,7 @@ nav:
 - Configure:
   - Templates: templates.md
   - Existing hosts: ssh.md
+  - Operate existing hosts: existing-host-operations.md
   - Sites behind NAT: nat.md
   - k0smotron (deprecated): k0smotron.md
   - K3s configuration: k3s-configuration.md
