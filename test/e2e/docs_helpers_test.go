@@ -17,7 +17,15 @@ import (
 // section has the code blocks below a heading of the docs, by language.
 type section struct{ sh, yaml []string }
 
-func readSection(t testing.TB, page, heading string) (s section) {
+func readSection(t testing.TB, page, heading string) section {
+	t.Helper()
+	s := readBlocks(t, page, heading)
+	require.NotEmpty(t, s.sh, "%s: %s", page, heading)
+	return s
+}
+
+// readBlocks is readSection for a section that may have no commands.
+func readBlocks(t testing.TB, page, heading string) (s section) {
 	t.Helper()
 	content, err := os.ReadFile(filepath.Join(checkout.Root(), "docs", page))
 	require.NoError(t, err)
@@ -33,7 +41,6 @@ func readSection(t testing.TB, page, heading string) (s section) {
 			s.yaml = append(s.yaml, block[2])
 		}
 	}
-	require.NotEmpty(t, s.sh, "%s: %s", page, heading)
 	return s
 }
 

@@ -73,13 +73,30 @@ func (c *siteCluster) addHosts(pool string, hosts ...int) {
 	c.runAsUser(readSection(c.t, "ssh.md", "Add the hosts").sh[0], "pi1=admin@192.0.2.11 pi2=admin@192.0.2.12 pi3=admin@192.0.2.13", arguments, "-servers", "-"+pool)
 }
 
-// createFrom creates the cluster as a page describes. patch is merged into the control plane, as the user's edit of the file.
+// createFrom creates the cluster as a page describes, with the strategy RollingUpdate. patch is merged into the control plane, as the
+// user's edit of the file.
 func (c *siteCluster) createFrom(page, patch string, replacements ...string) {
 	c.t.Helper()
+	rollingUpdate := kustomizePatch("KThreesControlPlane", "spec: {rollout: {strategy: {type: RollingUpdate, inPlace: null}}}")
+	c.createWith(page, rollingUpdate+kustomizePatch("KThreesControlPlane", patch), replacements...)
+}
+
+// createWith creates the cluster as a page describes. patches are results of [kustomizePatch].
+func (c *siteCluster) createWith(page, patches string, replacements ...string) {
+	c.t.Helper()
 	doc := readSection(c.t, page, "Create the cluster")
-	kustomization := fmt.Sprintf("resources: [my-cluster.yaml]\npatches: [{target: {kind: KThreesControlPlane}, patch: %q}]\n", "kind: Any\nmetadata: {name: any}\n"+patch)
-	c.runAsUser("export KUBE_VIP_IMAGE="+environment.VirtualIPImage+"\n"+doc.sh[0]+
-		saveAs("kustomization.yaml", kustomization)+"kubectl kustomize -o my-cluster.yaml\n"+doc.sh[1], append(replacements, quickstart.FirstK3s, c.version, quickstart.SecondK3s, c.version)...)
+	c.runAsUser("export KUBE_VIP_IMAGE="+environment.VirtualIPImage+"\n"+doc.sh[0]+saveAs("kustomization.yaml", "resources: [my-cluster.yaml]\npatches:\n"+patches)+
+		"kubectl kustomize -o my-cluster.yaml\n"+doc.sh[1], append(replacements, quickstart.FirstK3s, c.version, quickstart.SecondK3s, c.version)...)
+}
+
+func kustomizePatch(kind, patch string) string {
+	return fmt.Sprintf("- {target: {kind: %s}, patch: %q}\n", kind, "kind: Any\nmetadata: {name: any}\n"+patch)
+}
+
+// awaitAvailable runs the manual's command that waits for the Cluster.
+func (c *siteCluster) awaitAvailable() {
+	c.t.Helper()
+	c.runAsUser(readSection(c.t, "ssh.md", "Create the cluster").sh[2])
 }
 
 // inventory lists the files, the additional addresses and the containers of a host. It omits sockets, and the files of systemd and logins.

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 	"testing"
@@ -28,7 +29,8 @@ func (s *dockerSuite) testOneExistingHost(t *testing.T) {
 	require.NoError(t, c.site.AddRoute(t.Context()))
 	c.addHosts("servers", 1)
 	c.addHosts("workers", 2)
-	c.createFrom("ssh.md", "", "192.0.2.10", "192.0.2.11 CONTROL_PLANE_MAX_SURGE=1", "count 3", "count 1")
+	asInV080 := kustomizePatch("Cluster", "spec: {infrastructureRef: null}") + kustomizePatch("KThreesSSHCluster", "$patch: delete")
+	c.createWith("ssh.md", asInV080, "192.0.2.10", "192.0.2.11", "count 3", "count 1")
 	scale := func(workers int) {
 		c.scale(1, int32(workers))
 		c.awaitSpec(clusterSpec{Servers: 1, Workers: workers, Version: s.current})
@@ -37,6 +39,20 @@ func (s *dockerSuite) testOneExistingHost(t *testing.T) {
 	scale(0)
 	assert.NotContains(t, c.inWorkload("get pods --all-namespaces"), "kube-vip")
 
+	c.scenario(t, "a Cluster without infrastructure gets it", func() {
+		const inactive = "MachineHealthChecks are inactive"
+		c.awaitMessage(controlplanev1.RemediatingCondition, inactive)
+		runs := c.k3sRuns()
+		doc := readSection(c.t, "operator-upgrades.md", "Add a KThreesSSHCluster")
+		c.runAsUser(saveAs("infrastructure.yaml", doc.yaml[0]) + doc.sh[0])
+		c.awaitSpec(clusterSpec{Servers: 1, Version: s.current})
+		assert.Equal(c.t, runs, c.k3sRuns())
+		c.runAsUser("while kubectl get kthreescontrolplanes --output=yaml | grep -q '" + inactive + "'; do sleep 1; done")
+	})
+	c.scenario(t, "an update does not create kube-vip", func() {
+		c.updateUndisturbed(func() { c.editFile(virtualIPFile, leaseSetting, changedLeaseSetting) })
+		assert.Empty(c.t, c.runOn("host-1", "ls -A "+path.Dir(virtualIPFile)))
+	})
 	c.scenario(t, "cleanup of a worker", func() {
 		scale(1)
 		c.runOn("host-2", `mkdir /srv/share; echo kept >/srv/share/file
@@ -121,15 +137,20 @@ func (c *siteCluster) testFailingCommand() {
 // routeToManagement is the only route through the gateway of a host whose default route uses a second interface.
 var routeToManagement = "ip route replace " + environment.Subnet.String() + " via 192.0.2.2"
 
-// testExistingHosts follows docs/ssh.md with three hosts and no spare one. As with Vagrant, the interface of their default route
-// has the same address on each of them.
-func (s *dockerSuite) testExistingHosts(t *testing.T) {
-	c, want := s.prepareSite(t, "ssh", 3), clusterSpec{Servers: 3, Version: s.previous}
-	require.NoError(t, c.site.AddRoute(t.Context()))
-	for _, host := range []string{"host-1", "host-2", "host-3"} {
+// addDefaultInterface gives hosts a second interface for their default route. As with Vagrant, it has the same address on each of them.
+func (c *siteCluster) addDefaultInterface(hosts ...string) {
+	c.t.Helper()
+	for _, host := range hosts {
 		c.runOn(host, routeToManagement+`
 ip link add nat0 up type veth peer nat1; ip link set nat1 up; ip address add 10.0.2.15/24 dev nat0; ip route replace default via 10.0.2.2`)
 	}
+}
+
+// testExistingHosts follows docs/ssh.md with three hosts and no spare one.
+func (s *dockerSuite) testExistingHosts(t *testing.T) {
+	c, want := s.prepareSite(t, "ssh", 3), clusterSpec{Servers: 3, Version: s.previous}
+	require.NoError(t, c.site.AddRoute(t.Context()))
+	c.addDefaultInterface("host-1", "host-2", "host-3")
 	c.pristine = c.inventory("host-1")
 	c.version = s.previous
 	c.addHosts("servers", 1, 2, 3)

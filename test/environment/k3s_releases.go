@@ -75,7 +75,7 @@ func (r *K3sReleases) serve(mux *http.ServeMux) error {
 	}
 	images := registry{cri.PauseRepository: cri.Pause(busybox), VirtualIPImage: {Layers: []*cri.Layer{busybox}, Entrypoint: []string{"sh", "-c", virtualIPScript}}}
 	images["alpine/socat"] = cri.Image{Layers: []*cri.Layer{busybox}, Entrypoint: []string{"sh", "-c", `exec nc -ll -p 2379 -e nc "$HOSTIP" 2379`}}
-	if err := images.addThirdParty(); err != nil {
+	if err := images.addThirdParty(busybox); err != nil {
 		return err
 	}
 	r.images = images

@@ -16,11 +16,12 @@ const (
 	KubeVIPVariable     = "KUBE_VIP_DIR"
 	CoreDNSVariable     = "COREDNS_DIR"
 	CertManagerVariable = "CERT_MANAGER_DIR"
+	LocalPathVariable   = "LOCAL_PATH_DIR"
 )
 
 // addThirdParty adds an image for Cluster API, and for each binary in the directories that the caller has provided. The users are those
 // of the projects' own images.
-func (r registry) addThirdParty() error {
+func (r registry) addThirdParty(busybox *cri.Layer) error {
 	core, err := programs.Find("cluster-api-core")
 	if err != nil {
 		return err
@@ -41,6 +42,21 @@ func (r registry) addThirdParty() error {
 			}
 		}
 	}
+	if dir := os.Getenv(LocalPathVariable); dir != "" {
+		return r.addLocalPath(dir, busybox)
+	}
+	return nil
+}
+
+// addLocalPath adds the provisioner, which K3s' manifest finds through PATH, and the image of its helper Pods.
+func (r registry) addLocalPath(dir string, busybox *cri.Layer) error {
+	const binary = "local-path-provisioner"
+	layer, err := cri.NewLayer(cri.Entry{Name: "bin/"}, cri.Entry{Name: "bin/" + binary, Source: filepath.Join(dir, binary)})
+	if err != nil {
+		return fmt.Errorf("%s must contain the binary %s: %w", LocalPathVariable, binary, err)
+	}
+	r["rancher/"+binary] = cri.Image{Layers: []*cri.Layer{layer}}
+	r["rancher/mirrored-library-busybox"] = cri.Image{Layers: []*cri.Layer{busybox}}
 	return nil
 }
 
