@@ -29,6 +29,9 @@ func refuseLocal(hostPort string) error {
 	return nil
 }
 
+// IsLocal reports whether the operator refuses a result of [sshauth.HostPort], because it is a loopback or link-local address.
+func IsLocal(hostPort string) bool { return refuseLocal(hostPort) != nil }
+
 // guardedDialer checks each address after the name is resolved.
 var guardedDialer = net.Dialer{Control: func(_, address string, _ syscall.RawConn) error { return refuseLocal(address) }}
 

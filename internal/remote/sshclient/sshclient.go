@@ -2,6 +2,7 @@
 package sshclient
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -29,6 +30,10 @@ const (
 	// maxReceived limits all bytes from a host in one connection.
 	maxReceived = 256 << 10
 )
+
+// sudoCommand runs the standard input as root, but not through sudo's own input, which the option log_input records. The root shell
+// opens the pipe of its parent instead. cat turns the input into a pipe, and the last command keeps the parent from being replaced.
+const sudoCommand = `cat | sh -c 'exec 3<&0 </dev/null; sudo -n sh /proc/$$/fd/3; exit $?'`
 
 // Target is a host with its credentials.
 type Target struct {
@@ -93,6 +98,7 @@ func (t *Target) Run(ctx context.Context, script string) (string, *refusal.Error
 
 func (t *Target) login(conn net.Conn) (*ssh.Client, *refusal.Error) {
 	config := &ssh.ClientConfig{
+		Config:            algorithms(),
 		User:              t.user,
 		Auth:              []ssh.AuthMethod{ssh.PublicKeys(t.signer)},
 		HostKeyAlgorithms: t.trust.Algorithms(),
@@ -112,8 +118,13 @@ func (t *Target) login(conn net.Conn) (*ssh.Client, *refusal.Error) {
 		return nil, refusal.In(err)
 	case mismatch != nil && mismatch.What == "host key":
 		return nil, t.untrusted("it has no key of a type that is in known_hosts")
+	case mismatch != nil:
+		return nil, refusal.New(infrav1.LoginFailedReason, "%s has no %s in common with the operator. Allow %s in its sshd_config",
+			t.hostPort, algorithmKind(mismatch.What), mismatch.SupportedAlgorithms[0])
 	case strings.Contains(err.Error(), "unable to authenticate"):
-		return nil, refusal.New(infrav1.LoginFailedReason, "%s refused the key of Secret %s. Add its public key to the authorized_keys of user %s", t.hostPort, t.secret, t.user)
+		return nil, refusal.New(infrav1.LoginFailedReason, "%s refused the key of Secret %s. Add its public key to the authorized_keys of user %s. "+
+			"Also check that sshd_config admits that user (PermitRootLogin, AllowUsers), and requires no second factor (AuthenticationMethods)",
+			t.hostPort, t.secret, t.user)
 	}
 	return nil, t.unreachable("the SSH handshake failed or timed out")
 }
@@ -123,17 +134,20 @@ func (t *Target) execute(connection *ssh.Client, script string) (string, *refusa
 	if err != nil {
 		return "", t.unreachable("the host did not open a session")
 	}
-	// The shell reads a compound command to its end before it runs any part, so a truncated script does nothing. Unlike arguments, the
-	// standard input appears in neither the process list nor sudo's log.
+	// The shell reads a compound command to its end before it runs any part, so a truncated script does nothing. Unlike an argument, the
+	// standard input does not appear in the process list.
 	session.Stdin = strings.NewReader("{\n" + script + "\n} </dev/null\n")
+	var stderr bytes.Buffer
+	session.Stderr = &stderr
 	command := "sh -s"
 	if t.user != "root" {
-		command = "sudo -n " + command
+		command = sudoCommand
 	}
 	output, err := session.Output(command)
 	if exit, found := errors.AsType[*ssh.ExitError](err); found {
-		return "", refusal.New(infrav1.LoginFailedReason, "The command %q ended with status %d on %s. Give user %s a shell, and sudo without a password unless it is root",
-			command, exit.ExitStatus(), t.hostPort, t.user)
+		said := cmp.Or(lastWords(stderr.String(), script), lastWords(string(output), script))
+		return "", refusal.New(infrav1.LoginFailedReason, "The shell of user %s ended with status %d on %s%s. The user needs a shell and a password "+
+			"that has not expired. Unless it is root, it also needs sudo without a password or a terminal", t.user, exit.ExitStatus(), t.hostPort, said)
 	}
 	if err != nil {
 		return "", t.unreachable("the session was interrupted, timed out or sent too much output")

@@ -75,7 +75,7 @@ func TestRun_LogsInOnlyToAVerifiedHost(t *testing.T) {
 			output, refused := newTarget(t, user, tc.knownHosts, server.Address).Run(t.Context(), ":")
 			if tc.refusal == "" {
 				require.Nil(t, refused)
-				assert.Equal(t, "sudo -n sh -s", output)
+				assert.Equal(t, sudoCommand, output)
 				return
 			}
 			require.NotNil(t, refused)
@@ -126,4 +126,16 @@ func TestRun_KeepsTheGreetingThatArrivesWithTheProxysResponse(t *testing.T) {
 	target.proxy = &url.URL{Scheme: "http", Host: "proxy", User: url.UserPassword("a", "b")}
 	_, refused := target.Run(t.Context(), ":")
 	assert.Nil(t, refused)
+}
+
+func TestLastWords_QuotesTheHostButNeverTheScript(t *testing.T) {
+	const script = "start_bootstrap 'dG9rZW46IGh1bnRlcjIgaXMgdGhlIHRva2Vu'"
+	for output, want := range map[string]string{
+		"": "",
+		"motd\nWARNING: Your password has expired.\r\nNo TTY\x1b[0m available.\n": ", after it printed: WARNING: Your password has expired. No TTY [0m available",
+		"sh: 1: dG9rZW46IGh1bnRlcjIgaXMg: not found":                              "",
+		"IHRva2Vu'\n": "",
+	} {
+		assert.Equal(t, want, lastWords(output, script))
+	}
 }
