@@ -25,12 +25,15 @@ func TestHostsGenerate_PrintsValidManifestsOrNothing(t *testing.T) {
 	require.Zero(t, r.code, r.err)
 	assert.Regexp(t, `(?s)kind: Secret.*name: pi1.*user: admin.*name: 2001-db8-1-23`, r.out)
 	assert.Empty(t, requireFindings(t, writeManifests(t, r.out)))
+	assert.Contains(t, r.out, "name: p-ssh-pi1\n", "each host has its own Secret, which a different command does not replace")
 	requireFindings(t, writeManifests(t, strings.Replace(r.out, "192.0.2.11", "private.example", 1)), "Error .*no valid key for private.example")
 	assert.Contains(t, requireFindings(t, writeManifests(t, generate("--secret own pi9").out)), "Secret own")
 
 	for arguments, want := range map[string]string{
 		"KEY 192.0.2.11 192.0.2.12":             "no valid key for 192.0.2.12",
 		"KEY a=192.0.2.11 b=192.0.2.11:22":      "earlier host",
+		"KEY a=me@192.0.2.11,b=me@192.0.2.12":   "is a list",
+		"KEY 127.0.0.1:2222":                    "loopback",
 		"KEY pi_1=192.0.2.11":                   "its name",
 		"KEY root:hunter2@192.0.2.11":           "without a password",
 		"KEY --proxy-url hunter2 192.0.2.11":    "--proxy-url",

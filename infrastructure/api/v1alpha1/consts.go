@@ -74,3 +74,6 @@ const (
 	// ClaimLostReason means that the host no longer has the machine's data. Deleting the Machine erases nothing.
 	ClaimLostReason = "ClaimLost"
 )
+
+// CgroupV2Condition exists only on a host that had cgroup v1 at its last login, and is false.
+const CgroupV2Condition = "CgroupV2"

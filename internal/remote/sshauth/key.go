@@ -42,6 +42,9 @@ var hostName = regexp.MustCompile(`^[a-z0-9_.-]+$`)
 
 // HostPort returns an address as HOST:PORT. The default port is 22.
 func HostPort(address string) (string, error) {
+	if strings.Contains(address, ",") {
+		return "", errors.New("the address is a list. Give each host separately")
+	}
 	address = strings.ToLower(address)
 	host, port, err := net.SplitHostPort(address)
 	if err != nil {

@@ -1,19 +1,15 @@
 package sshauth
 
 import (
-	"crypto/hmac"
-	"crypto/sha1"
-	"encoding/base64"
+	"context"
 	"errors"
 	"fmt"
-	"path"
 	"slices"
 	"strings"
 
 	"golang.org/x/crypto/ssh"
 	"golang.org/x/crypto/ssh/knownhosts"
-
-	"github.com/capk3s/capk3s/internal/input"
+	"k8s.io/apimachinery/pkg/util/sets"
 )
 
 const (
@@ -32,80 +28,43 @@ type Trust struct {
 }
 
 type entry struct {
-	marker, patterns string
-	key              ssh.PublicKey
+	marker string
+	key    ssh.PublicKey
 }
 
 // TrustFor selects the entries for a result of [HostPort], and all revocations. It fails unless one of them can vouch for the host.
-// Like OpenSSH, it skips malformed lines, but not a malformed revocation.
 func TrustFor(knownHosts []byte, hostPort string) (*Trust, error) {
-	t := &Trust{hostPort: hostPort, marked: map[[2]string]bool{}}
 	name := knownhosts.Normalize(hostPort)
-	for i, line := range strings.Split(string(input.Text(knownHosts)), "\n") {
-		var e entry
-		fields := strings.Fields(strings.TrimPrefix(line, input.BOM))
-		if len(fields) == 0 || fields[0][0] == '#' {
-			continue
-		}
-		if fields[0][0] == '@' {
-			e.marker, fields = fields[0], fields[1:]
-		}
-		if len(fields) >= 3 {
-			e.patterns = fields[0]
-			e.key = parsePublicKey(fields[2])
-		}
-		switch {
-		case e.marker == revokedMarker && e.key == nil:
-			return nil, fmt.Errorf("line %d of known_hosts is a malformed revocation. Correct it", i+1)
-		case e.marker == revokedMarker, e.key != nil && matches(e.patterns, name):
-			t.entries = append(t.entries, e)
-			t.marked[[2]string{e.marker, string(e.key.Marshal())}] = true
-		}
+	found, err := Find(context.Background(), knownHosts, []string{name})
+	if err != nil {
+		return nil, err
+	}
+	return found.Trust(hostPort, name)
+}
+
+// Trust returns the entries of the first name that has any, as those of a result of [HostPort]. It fails unless one of them can vouch
+// for the host.
+func (f *Found) Trust(hostPort string, names ...string) (*Trust, error) {
+	t := &Trust{hostPort: hostPort, marked: map[[2]string]bool{}}
+	if i := slices.IndexFunc(names, func(name string) bool { return len(f.byName[name]) > 0 }); i >= 0 {
+		t.entries = slices.Concat(f.byName[names[i]], f.revoked)
+	}
+	for _, e := range t.entries {
+		t.marked[[2]string{e.marker, string(e.key.Marshal())}] = true
 	}
 	if len(t.Algorithms()) == 0 {
-		return nil, fmt.Errorf("known_hosts has no valid key for %s. Log in once with ssh, check the fingerprint, and copy that entry", name)
+		return nil, fmt.Errorf("known_hosts has no valid key for %s. Log in once with ssh, check the fingerprint, and copy that entry", names[0])
 	}
 	return t, nil
 }
 
-func parsePublicKey(encoded string) ssh.PublicKey {
-	blob, err := base64.StdEncoding.DecodeString(encoded)
-	if err != nil {
-		return nil
-	}
-	key, err := ssh.ParsePublicKey(blob)
-	if err != nil {
-		return nil
-	}
-	return key
-}
-
-func matches(patterns, name string) (matched bool) {
-	if hashed, found := strings.CutPrefix(patterns, "|1|"); found {
-		encodedSalt, hash, _ := strings.Cut(hashed, "|")
-		salt, _ := base64.StdEncoding.DecodeString(encodedSalt) // A malformed salt matches nothing.
-		mac := hmac.New(sha1.New, salt)
-		mac.Write([]byte(name))
-		return base64.StdEncoding.EncodeToString(mac.Sum(nil)) == hash
-	}
-	for pattern := range strings.SplitSeq(strings.ToLower(patterns), ",") {
-		pattern, negated := strings.CutPrefix(pattern, "!")
-		// Only * and ? are special.
-		found, _ := path.Match(strings.ReplaceAll(pattern, "[", `\[`), name)
-		if found && negated {
-			return false
-		}
-		matched = matched || found
-	}
-	return matched
-}
-
-// Lines returns the entries in the format of known_hosts, without comments.
-func (t *Trust) Lines() (lines []string) {
+// File returns the entries as a known_hosts file that names only this host, without hashing.
+func (t *Trust) File() []byte {
+	lines := sets.New[string]()
 	for _, e := range t.entries {
-		lines = append(lines, strings.TrimSpace(e.marker+" "+e.patterns+" "+string(ssh.MarshalAuthorizedKey(e.key))))
+		lines.Insert(strings.TrimLeft(e.marker+" "+knownhosts.Normalize(t.hostPort)+" "+string(ssh.MarshalAuthorizedKey(e.key)), " "))
 	}
-	return lines
+	return []byte(strings.Join(sets.List(lines), ""))
 }
 
 // Algorithms returns the host key algorithms to offer. With any other, the host might present a key that is not in the file.

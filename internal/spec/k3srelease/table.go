@@ -48,9 +48,9 @@ var Facts = []Fact{
 		},
 	},
 	{
-		Releases: []Range{from("1.35.0")},
+		Releases: []Range{refusesCgroupV1},
 		Effect:   "does not start on a machine with cgroup v1",
-		Remedy:   "Boot such machines with cgroup v2, or set failCgroupV1 to false in agentConfig.kubeletConfiguration",
+		Remedy:   CgroupRemedy,
 		Kind:     Change,
 		Concerns: func(n Nodes) bool { return !n.Hosted },
 	},

@@ -6,31 +6,36 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net"
 	"os"
-	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/apimachinery/pkg/util/validation"
-	clusterctlv1 "sigs.k8s.io/cluster-api/cmd/clusterctl/api/v1alpha3"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
-	"github.com/capk3s/capk3s/internal/input"
-	"github.com/capk3s/capk3s/internal/remote/clusterproxy"
 	"github.com/capk3s/capk3s/internal/remote/sshauth"
+	"github.com/capk3s/capk3s/internal/remote/sshclient"
 	"github.com/capk3s/capk3s/internal/spec/crdschema"
 )
 
-type options struct{ namespace, pool, keyFile, knownHostsFile, proxyURL, secret string }
+type options struct {
+	namespace, pool, keyFile, knownHostsFile, proxyURL, secret string
 
-func (o options) secretName() string { return cmp.Or(o.secret, o.pool+"-ssh") }
+	// home is the user's home directory. warnings receives one line for each warning.
+	home     string
+	warnings io.Writer
+}
+
+// host is an argument of the command.
+type host struct {
+	object *infrav1.KThreesSSHHost
+	login  login
+}
 
 func (o options) generate(ctx context.Context, arguments []string, stdin io.Reader) (*manifests, error) {
 	switch {
@@ -41,26 +46,54 @@ func (o options) generate(ctx context.Context, arguments []string, stdin io.Read
 	case len(arguments) == 0:
 		return nil, errors.New("no host is given: add arguments such as pi1=admin@192.0.2.11")
 	}
+	hosts, err := o.parseHosts(ctx, arguments)
+	if err != nil {
+		return nil, err
+	}
 	result := &manifests{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "List"}}
-	var names, addresses []string
+	if o.secret == "" {
+		if result.Items, err = o.newSecrets(ctx, hosts, stdin); err != nil {
+			return nil, err
+		}
+	}
+	warned := o.proxyURL != "" || o.secret != ""
+	for _, h := range hosts {
+		result.Items = append(result.Items, h.object)
+		if h.login.usesJump && !warned {
+			warned = true
+			fmt.Fprintf(o.warnings, "Warning: ssh reaches host %s with ProxyJump or ProxyCommand, which the operator does not use. Unless it can "+
+				"connect directly, run a SOCKS5 or HTTP proxy on the jump host, and add --proxy-url.\n", h.object.Name)
+		}
+	}
+	return result, nil
+}
+
+func (o options) parseHosts(ctx context.Context, arguments []string) (hosts []host, _ error) {
+	var config sshConfig
+	directory, err := os.MkdirTemp("", "hosts")
+	if err == nil {
+		defer os.RemoveAll(directory)
+		err = config.load(ctx, o.home, directory)
+	}
+	if err != nil && ctx.Err() == nil {
+		fmt.Fprintf(o.warnings, "Warning: the SSH configuration is ignored: %v.\n", err)
+	}
+	names, addresses := sets.New[string](), sets.New[string]()
 	for i, argument := range arguments {
-		host, err := o.parseHost(ctx, strings.TrimSpace(argument))
-		if err != nil {
+		h, err := o.parseHost(ctx, &config, strings.TrimSpace(argument))
+		switch {
+		case ctx.Err() != nil:
+			return nil, ctx.Err()
+		case err != nil:
 			return nil, fmt.Errorf("host %d is invalid: %w", i+1, err)
+		case names.Has(h.object.Name) || addresses.Has(h.object.Spec.Address):
+			return nil, fmt.Errorf("host %s has the name or the address of an earlier host", h.object.Name)
 		}
-		if slices.Contains(names, host.Name) || slices.Contains(addresses, host.Spec.Address) {
-			return nil, fmt.Errorf("host %s has the name or the address of an earlier host", host.Name)
-		}
-		names = append(names, host.Name)
-		addresses = append(addresses, host.Spec.Address)
-		result.Items = append(result.Items, host)
+		names.Insert(h.object.Name)
+		addresses.Insert(h.object.Spec.Address)
+		hosts = append(hosts, h)
 	}
-	if o.secret != "" {
-		return result, nil
-	}
-	secret, err := o.newSecret(addresses, stdin)
-	result.Items = slices.Insert(result.Items, 0, client.Object(secret))
-	return result, err
+	return hosts, nil
 }
 
 var (
@@ -68,25 +101,45 @@ var (
 	separators   = regexp.MustCompile(`[^a-z0-9]+`)
 )
 
-func (o options) parseHost(ctx context.Context, argument string) (*infrav1.KThreesSSHHost, error) {
+func (o options) parseHost(ctx context.Context, config *sshConfig, argument string) (h host, _ error) {
 	parts := hostArgument.FindStringSubmatch(argument)
-	if parts == nil {
-		return nil, errors.New("write it as [NAME=][USER@]ADDRESS, without a password")
+	switch {
+	case strings.Contains(argument, ","):
+		return h, errors.New("it is a list. Separate the hosts with spaces")
+	case parts == nil:
+		return h, errors.New("write it as [NAME=][USER@]ADDRESS, without a password")
 	}
-	address, err := sshauth.HostPort(parts[3])
+	given, err := sshauth.HostPort(parts[3])
 	if err != nil {
-		return nil, err
+		return h, err
 	}
-	name := cmp.Or(parts[1], strings.Trim(separators.ReplaceAllString(strings.TrimSuffix(address, ":22"), "-"), "-"))
+	name := cmp.Or(parts[1], strings.Trim(separators.ReplaceAllString(strings.TrimSuffix(given, ":22"), "-"), "-"))
 	if len(validation.IsDNS1123Subdomain(name)) > 0 {
-		return nil, errors.New("its name must consist of lower-case letters, digits, dashes and dots")
+		return h, errors.New("its name must consist of lower-case letters, digits, dashes and dots")
 	}
-	host := &infrav1.KThreesSSHHost{
+	d := destination{user: parts[2]}
+	if d.host, d.port, err = net.SplitHostPort(parts[3]); err != nil {
+		d.host = strings.Trim(parts[3], "[]")
+	}
+	if h.login, err = config.resolve(ctx, d); err != nil {
+		return h, err
+	}
+	spec := infrav1.KThreesSSHHostSpec{Pool: o.pool, User: d.user, SecretName: cmp.Or(o.secret, o.pool+"-ssh-"+name)}
+	if h.login.user != "root" {
+		spec.User = h.login.user
+	}
+	if spec.Address, err = sshauth.HostPort(net.JoinHostPort(h.login.hostName, h.login.port)); err != nil {
+		return h, fmt.Errorf("its HostName in the SSH configuration is not supported: %w", err)
+	}
+	if sshclient.IsLocal(spec.Address) {
+		return h, fmt.Errorf("%s is a loopback or link-local address. Use an address that the operator can reach", spec.Address)
+	}
+	h.object = &infrav1.KThreesSSHHost{
 		TypeMeta:   metav1.TypeMeta{APIVersion: infrav1.GroupVersion.String(), Kind: infrav1.HostKind},
 		ObjectMeta: metav1.ObjectMeta{Namespace: o.namespace, Name: name},
-		Spec:       infrav1.KThreesSSHHostSpec{Pool: o.pool, Address: address, User: parts[2], SecretName: o.secretName()},
+		Spec:       spec,
 	}
-	return host, checkSchema(ctx, host)
+	return h, checkSchema(ctx, h.object)
 }
 
 func checkSchema(ctx context.Context, host *infrav1.KThreesSSHHost) error {
@@ -102,49 +155,4 @@ func checkSchema(ctx context.Context, host *infrav1.KThreesSSHHost) error {
 		return errors.New(problems[0].Detail)
 	}
 	return nil
-}
-
-func (o options) newSecret(addresses []string, stdin io.Reader) (*corev1.Secret, error) {
-	key, err := input.Read(o.keyFile, stdin, input.MaxKeyFile)
-	if err != nil {
-		return nil, err
-	}
-	if _, err := sshauth.ParsePrivateKey(key); err != nil {
-		return nil, fmt.Errorf("%s %w", input.DisplayName(o.keyFile), err)
-	}
-	knownHosts, err := o.selectKnownHosts(addresses, stdin)
-	if err != nil {
-		return nil, err
-	}
-	secret := &corev1.Secret{
-		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"},
-		ObjectMeta: metav1.ObjectMeta{Namespace: o.namespace, Name: o.secretName(), Labels: map[string]string{clusterctlv1.ClusterctlMoveLabel: ""}},
-		Type:       infrav1.SecretType,
-		Data:       map[string][]byte{infrav1.PrivateKeyKey: input.Text(key), infrav1.KnownHostsKey: knownHosts},
-	}
-	if o.proxyURL != "" {
-		if _, err := clusterproxy.Parse([]byte(o.proxyURL)); err != nil {
-			return nil, fmt.Errorf("--proxy-url is invalid: %w", err)
-		}
-		secret.Data[infrav1.ProxyURLKey] = []byte(o.proxyURL)
-	}
-	return secret, nil
-}
-
-// selectKnownHosts returns only the entries for the addresses, because the user's other hosts are private.
-func (o options) selectKnownHosts(addresses []string, stdin io.Reader) ([]byte, error) {
-	home, _ := os.UserHomeDir() // Without one, the next error names the missing file.
-	content, err := input.Read(cmp.Or(o.knownHostsFile, filepath.Join(home, ".ssh", "known_hosts")), stdin, input.MaxManifests)
-	if err != nil {
-		return nil, err
-	}
-	lines := sets.New[string]()
-	for _, address := range addresses {
-		trust, err := sshauth.TrustFor(content, address)
-		if err != nil {
-			return nil, err
-		}
-		lines.Insert(trust.Lines()...)
-	}
-	return []byte(strings.Join(sets.List(lines), "\n") + "\n"), nil
 }

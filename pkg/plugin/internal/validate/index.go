@@ -35,6 +35,7 @@ type index struct {
 	objects map[reference][]*manifest.Object
 	core    map[*manifest.Object]*coreObject
 	uses    map[*manifest.Object][]use
+	hosts   *hostIndex
 }
 
 // coreObject has the fields of Cluster API's kinds that the checks need, in both v1beta1 and v1beta2.
@@ -93,6 +94,7 @@ var coreKinds = []string{clusterv1.ClusterKind, clusterv1.ClusterClassKind, "Mac
 func newIndex(manifests *manifest.Set, r *result) (*index, error) {
 	objects := manifests.Objects
 	x := &index{objects: map[reference][]*manifest.Object{}, core: map[*manifest.Object]*coreObject{}, uses: map[*manifest.Object][]use{}}
+	x.hosts = newHostIndex(objects)
 	for i := range objects {
 		o, key := &objects[i], reference{Kind: objects[i].Kind, Name: objects[i].Name}
 		if slices.Contains(coreKinds, o.Kind) {
@@ -206,9 +208,13 @@ func (x *index) find(from *manifest.Object, ref reference) *manifest.Object {
 // nearest returns the objects that a reference may mean. It prefers the same file, and then the same directory, because a repository
 // often uses the same names for several clusters.
 func (x *index) nearest(from *manifest.Object, ref reference) []*manifest.Object {
-	namespace := cmp.Or(ref.Namespace, from.Namespace)
+	return x.nearestOf(from, cmp.Or(ref.Namespace, from.Namespace), x.objects[reference{Kind: ref.Kind, Name: ref.Name}])
+}
+
+// nearestOf is like [index.nearest] for the given objects.
+func (*index) nearestOf(from *manifest.Object, namespace string, objects []*manifest.Object) []*manifest.Object {
 	var byDistance [3][]*manifest.Object
-	for _, o := range x.objects[reference{Kind: ref.Kind, Name: ref.Name}] {
+	for _, o := range objects {
 		switch {
 		case namespace != "" && o.Namespace != "" && o.Namespace != namespace:
 		case o.Source.File == from.Source.File:

@@ -35,6 +35,7 @@ func (o *object) checkControlPlane(ctx context.Context, u use) error {
 	u.version = cmp.Or(spec.Version, u.version)
 	u.templateKind = cmp.Or(spec.MachineTemplate.Spec.InfrastructureRef.Kind, u.templateKind)
 	u.replicas = ptr.Deref(spec.Replicas, u.replicas)
+	o.checkEndpoint(spec, u)
 	return o.checkServer(ctx, &spec.KThreesConfigSpec, u)
 }
 

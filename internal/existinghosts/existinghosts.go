@@ -1,0 +1,46 @@
+// Package existinghosts answers the questions about a KThreesSSHHost that the providers and the plugin share.
+package existinghosts
+
+import (
+	"fmt"
+	"net"
+	"net/netip"
+	"slices"
+	"strings"
+
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/internal/spec/k3srelease"
+)
+
+// HasAddress reports whether an IP address, in any spelling, is one of the host's own. It returns false for a name.
+func HasAddress(host *infrav1.KThreesSSHHost, address string) bool {
+	wanted, err := netip.ParseAddr(address)
+	if err != nil {
+		return false
+	}
+	sshAddress, _, err := net.SplitHostPort(host.Spec.Address)
+	if err != nil {
+		sshAddress = strings.Trim(host.Spec.Address, "[]")
+	}
+	own := append([]string{sshAddress}, host.Spec.NodeIPs...)
+	for _, reported := range host.Status.Addresses {
+		if reported.Type == clusterv1.MachineInternalIP {
+			own = append(own, reported.Address)
+		}
+	}
+	return slices.ContainsFunc(own, func(text string) bool {
+		parsed, err := netip.ParseAddr(text)
+		return err == nil && parsed.Unmap() == wanted.Unmap()
+	})
+}
+
+// CgroupProblem says why a host cannot run a version that needs cgroup v2. It returns "" unless the host had cgroup v1 at its last login.
+func CgroupProblem(host *infrav1.KThreesSSHHost) string {
+	if !conditions.IsFalse(host, infrav1.CgroupV2Condition) {
+		return ""
+	}
+	return fmt.Sprintf("Host %s has cgroup v1, with which the new version of K3s does not start. %s", host.Name, k3srelease.CgroupRemedy)
+}
