@@ -124,7 +124,7 @@ func (h *Host) Exec(ctx context.Context, command []string, stdin io.Reader, stdo
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, "bwrap", append(append(append(args, h.Mounts...), "--chdir", "/", "--"), command...)...)
-	cmd.Env = []string{"PATH=/usr/local/sbin:/usr/bin:/bin"}
+	cmd.Env = []string{"PATH=/usr/local/sbin:/usr/local/bin:/usr/bin:/bin"}
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = stdin, stdout, stderr
 	return cmd.Run()
 }

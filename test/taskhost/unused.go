@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// NewUnused returns a host without K3s. "ip address" prints /test/addresses.
+// NewUnused returns a host without K3s. "ip address" prints /test/addresses, and "df" prints /test/disk.
 func NewUnused(t *testing.T) *Host {
 	t.Helper()
 	h := New(t)
@@ -19,6 +19,9 @@ func NewUnused(t *testing.T) *Host {
 	h.Write("/test/addresses", "")
 	h.Write("/test/bin/ip", "#!/bin/sh\nif [ $1 = -o ]; then cat /test/addresses; elif [ $1 = address ]; then echo \"$*\" >/test/addresses; fi")
 	require.NoError(t, os.Chmod(h.Path("/test/bin/ip"), 0o755))
+	h.Write("/test/bin/df", "#!/bin/sh\ncat /test/disk")
+	require.NoError(t, os.Chmod(h.Path("/test/bin/df"), 0o755))
+	h.Write("/test/disk", "/dev/sda 100000000 0 100000000 0% /\n")
 	busybox, err := exec.LookPath("busybox")
 	require.NoError(t, err)
 	require.NoError(t, os.Symlink(busybox, h.Path("/test/bin/awk")))

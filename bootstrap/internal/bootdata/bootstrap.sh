@@ -224,6 +224,7 @@ boot_prepare() {
 	fi
 	[ ! -e "$boot_dir/first.sh" ] || . "$boot_dir/first.sh"
 	boot_commands preK3sCommands
+	[ ! -e "$boot_dir/check.sh" ] || sh "$boot_dir/check.sh" || boot_fail "the host is unfit"
 
 	if [ -e /etc/sysctl.d/90-k3s-cis.conf ]; then
 		sysctl -p /etc/sysctl.d/90-k3s-cis.conf || boot_fail "the kernel doesn't take /etc/sysctl.d/90-k3s-cis.conf"

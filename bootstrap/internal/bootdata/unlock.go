@@ -4,7 +4,8 @@ import _ "embed"
 
 const (
 	unlockScriptPath = Dir + "/unlock.sh"
-	unlockUnit       = "k3s-agent-unlock.service"
+	// K3s' uninstall script keeps K3s while any unit's name begins with k3s.
+	unlockUnit       = "capk3s-unlock.service"
 	unlockUnitPath   = "/etc/systemd/system/" + unlockUnit
 	unlockDropInPath = "/etc/systemd/system/k3s-agent.service.d/20-unlock.conf"
 )

@@ -30,7 +30,8 @@ func TestRender_RefusesAnUnfitHostUnlessTheSpecRepairsIt(t *testing.T) {
 		"cgroup v1":  {cgroups("cpu/tasks", ""), "cgroup_enable=memory", ": update-grub"},
 		"host name":  {hostName("pi_1"), "its name pi_1", ": hostnamectl"},
 		"clock":      {func(_ host, m *bootdata.Machine) { m.ExistingHost.NotBefore = time.Now().Add(time.Hour) }, "clock is behind", ": chronyc"},
-		"fit cgroup": {cgroups("cgroup.controllers", "cpuset cpu memory\n"), "", ":"},
+		"fit cgroup": {cgroups("cgroup.controllers", "cpuset cpu memory pids\n"), "", ":"},
+		"no pids":    {cgroups("cgroup.controllers", "cpuset cpu memory\n"), "no pids cgroup", ": update-grub"},
 		"upper case": {hostName("Pi-1.example"), "", ":"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -62,12 +63,13 @@ func TestPreflight_NamesTheInterfaceInTheEndpointsSubnet(t *testing.T) {
 	const network = `PATH=/usr/sbin:/sbin:/usr/bin:/bin
 ip link add eth0 up type veth peer eth1; ip link set eth1 up
 ip address add 192.0.2.11/24 dev eth0; ip address add 198.51.100.11/24 dev eth1; ip route add default via 192.0.2.1
+ip link add wg0 up type veth peer wg1; ip link set wg1 up; ip route add 192.0.0.0/5 dev wg0
 `
 	h := newHost(t)
 	h.Mounts = []string{"--unshare-net", "--cap-add", "CAP_NET_ADMIN"}
 	for endpoint, want := range map[string]string{
 		"198.51.100.10": "flannelIface.* to eth1", "198.51.100.11": "to eth1", "192.0.2.10": "^$", "203.0.113.1": "^$", "": "^$",
 	} {
-		assert.Regexp(t, want, h.Run("sh", "-euc", network+hostscript.Preflight+"endpoint="+endpoint+"; warn_about_interface"), endpoint)
+		assert.Regexp(t, want, h.Run("sh", "-euc", network+"machine=m data=/d bin=/b endpoint="+endpoint+"\n"+hostscript.Common+hostscript.Preflight+"warn_about_interface"), endpoint)
 	}
 }

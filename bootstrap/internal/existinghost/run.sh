@@ -16,7 +16,8 @@ note_virtual_ip() {
 write_file() {
 	record=$state/files/$1
 	[ ! -e "$state/written" ] && [ ! -e "$record/written" ] || return 0
-	mkdir -p "$record" "${2%/*}/"
+	mkdir -p "$record" "${2%/*}/" || true
+	[ -w "$2" ] || [ -w "${2%/*}/" ] || fail "the file $2 cannot be written. Make its directory writable, or correct the path in the spec"
 	if [ ! -e "$record/path" ]; then
 		[ ! -e "$2" ] || cp -p "$2" "$record/previous"
 		printf %s "$2" >"$record/path"
@@ -62,10 +63,12 @@ bootstrap() {
 	fi
 	# The provider logs all output, and cannot delete a Machine while its command runs.
 	cd /
+	rm -f "$state/unfit"
 	timeout 1800 "$@" </dev/null >"$state/bootstrap.log" 2>&1 9<&- &
 	echo $! >"$run/pid"
 	status=0
 	wait $! || status=$?
 	rm -f "$run/pid"
+	[ $status = 0 ] || ! grep -s '^k3s-bootstrap: FAILED: ' "$state/unfit" || exit 1
 	[ $status = 0 ] || fail "the bootstrap ended with status $status$(failed_step). See $state/bootstrap.log on the host"
 }

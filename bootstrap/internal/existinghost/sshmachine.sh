@@ -5,6 +5,7 @@ begin() {
 	has_claim || fail "the host has a different claim"
 	[ ! -e "$state/settings" ] || return 0
 	require_unused
+	list_existing
 	note_virtual_ip
 	write_durably settings "$1"
 }

@@ -36,6 +36,24 @@ elif [ -e "$state/owner" ]; then
 	exit
 fi
 
+# Up to v0.8.0, this unit had a name that makes the uninstall script keep K3s.
+if [ -e "$units/k3s-agent-unlock.service" ]; then
+	systemctl stop k3s-agent-unlock.service || true
+	rm "$units/k3s-agent-unlock.service"
+fi
+
+# The uninstall script removes the service first, and then the configuration. A service without the Machine's drop-in file is therefore
+# a later installation.
+drop_in=
+if [ -e "$state/owner" ]; then
+	drop_in=/etc/rancher/k3s/config.yaml.d/zz-host.yaml
+elif grep -qs /zz-machine.yaml "$state"/files/*/path; then
+	drop_in=/etc/rancher/k3s/config.yaml.d/zz-machine.yaml
+fi
+[ -z "$drop_in" ] || [ -e "$drop_in" ] || [ -z "$(first_service)" ] ||
+	fail "nothing was removed, because the host has a K3s without the Machine's file $drop_in. If you need that K3s, remove the host" \
+		"from its pool, and delete $state. Otherwise run its uninstall script"
+
 # A node task could start K3s again.
 if [ -e "$units/capk3s-task.service" ]; then
 	systemctl disable --quiet --now capk3s-task.service
@@ -43,7 +61,7 @@ if [ -e "$units/capk3s-task.service" ]; then
 fi
 
 # The scripts of K3s delete these directories too, and descend into any mount below them.
-cleaned="$directories /var/log/pods /var/log/containers /run/containerd/runc/k8s.io /run/k3s /run/flannel /var/lib/cni"
+cleaned="$directories $shared_directories"
 
 # machine_mounts prints the mounts to detach: all but the host's own, which predate the claim or are in /etc/fstab.
 machine_mounts() {
@@ -95,12 +113,19 @@ for directory in $cleaned; do
 done >>"$state/links"
 restore_links
 
+# A claim from before v0.9.0 has no list.
+[ -e "$state/existing" ] || write_durably existing "$(shared_files ! -newer "$state/machine")"
+save_existing_files
+
 # The kubelet would mount the volumes again.
 for service in k3s k3s-agent; do
 	systemctl stop $service || rc-service $service stop || true
 done >"$state/uninstall.log" 2>&1 9<&-
+remove_docker_containers >>"$state/uninstall.log" 2>&1 9<&-
 for name in k3s-killall.sh k3s-uninstall.sh k3s-agent-uninstall.sh; do
 	require_detached
+	# K3s' scripts can cut a host off its network while these exist. The CNI's Pod may create them again until it is killed.
+	remove_cni >>"$state/uninstall.log" 2>&1 9<&-
 	for script in "$bin/$name" "/opt/bin/$name"; do
 		# The scripts ignore most errors, so their status means nothing.
 		# shellcheck disable=SC2016 # The inner shell expands the variable.
@@ -129,8 +154,11 @@ for record in $(find "$state/files" -mindepth 1 -maxdepth 1 | sort -r); do
 done
 
 # A directory that is a mount point or a link is emptied, and stays.
-with_mounts "$cleaned" hide_mounts "find -H $cleaned -xdev -mindepth 1 -delete; rmdir $cleaned" 2>/dev/null || true
+with_mounts "$cleaned" hide_mounts "find -H $cleaned -xdev -mindepth 1 ! -type d -exec rm -f {} +
+find -H $cleaned -xdev -mindepth 1 -depth -type d -exec rmdir {} +; rmdir $cleaned" 2>/dev/null || true
 restore_links
+restore_existing_files
+remove_pod_logs
 [ -z "$(first_trace)" ] || fail "the file $(first_trace) is on a mounted volume, or could not be removed. Remove it, and run: sh $state/cleanup.sh --force"
 rm -f "$sentinel"
 release

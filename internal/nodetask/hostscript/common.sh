@@ -9,6 +9,9 @@
 #   files/N        a file that the bootstrap writes: its path, and its content before (previous) and after (written)
 #   written        exists once all files are written
 #   mounts         the mounts that the host had before the claim
+#   existing       the files that the host had before the claim, in the places that it shares with K3s
+#   saved          during the cleanup: copies of those files
+#   unfit          why the checks before the installation failed
 #   links          the cleaned directories that are symbolic links, and their targets
 #   virtual-ip     exists if the endpoint is not one of the host's own addresses
 #   refused        the last Machine that was refused because of this claim
@@ -28,6 +31,23 @@ list_directories() {
 }
 list_directories
 
+# The host's own programs may have files in these places too. K3s' scripts erase the first two groups, and the kubelet writes to the third.
+shared_directories="/run/containerd/runc/k8s.io /run/k3s /run/flannel /var/lib/cni"
+shared_programs="k3s kubectl crictl ctr"
+log_directories="/var/log/pods /var/log/containers"
+
+# shared_files TEST... prints the files, links and Pod directories in those places that pass the tests of find.
+shared_files() {
+	for directory in $shared_directories; do
+		find -H "$directory" -xdev \( -type f -o -type l \) "$@" -print || true
+	done
+	for name in $shared_programs; do
+		find "$bin/$name" "/opt/bin/$name" -maxdepth 0 "$@" -print || true
+	done
+	# shellcheck disable=SC2086 # The variable is a list.
+	find -H $log_directories -mindepth 1 -maxdepth 1 "$@" -print || true
+} 2>/dev/null
+
 # The providers read only the standard output of a command.
 exec 2>&1
 
@@ -46,6 +66,11 @@ begin_claim() {
 	mkdir -m 700 "$state" "$state/files"
 	printf %s "$1" | base64 -d >"$state/cleanup.sh"
 	awk '{ print $2 }' /proc/self/mounts >"$state/mounts"
+	list_existing
+}
+
+list_existing() {
+	shared_files -name '*' >"$state/existing"
 }
 
 commit_claim() {

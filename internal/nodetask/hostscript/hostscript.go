@@ -19,8 +19,13 @@ var (
 	Preflight string
 
 	// Cleanup erases a host, if it has the claim in $machine.
+	Cleanup = leftovers + cleanup
+
+	//go:embed leftovers.sh
+	leftovers string
+
 	//go:embed cleanup.sh
-	Cleanup string
+	cleanup string
 )
 
 // Words quotes each text as one word of a shell command.

@@ -14,15 +14,22 @@ require_unused() {
 
 require_cgroups() {
 	if [ -e /sys/fs/cgroup/cgroup.controllers ]; then
-		for controller in memory cpuset cpu; do
+		for controller in memory cpuset cpu pids; do
 			grep -qw $controller /sys/fs/cgroup/cgroup.controllers || lacks_cgroup $controller
 		done
-	elif [ -d /sys/fs/cgroup/cpu ] && [ ! -d /sys/fs/cgroup/memory ]; then
-		lacks_cgroup memory
+	elif has_cgroup_v1; then
+		for controller in memory pids; do
+			[ -d /sys/fs/cgroup/$controller ] || lacks_cgroup $controller
+		done
 	fi
 }
 
+has_cgroup_v1() {
+	[ -d /sys/fs/cgroup/cpu ] && [ ! -e /sys/fs/cgroup/cgroup.controllers ]
+}
+
 lacks_cgroup() {
+	[ "$1" != pids ] || fail "the host is refused, because it has no pids cgroup. Use a kernel with CONFIG_CGROUP_PIDS, or delegate that controller to the container"
 	fail "the host is refused, because it has no $1 cgroup. Add cgroup_enable=cpuset cgroup_enable=memory cgroup_memory=1 to the kernel's" \
 		"parameters, and reboot. On Raspberry Pi OS, they are in /boot/firmware/cmdline.txt"
 }
@@ -39,17 +46,27 @@ require_clock() {
 		fail "the host is refused, because its clock is behind: it shows $(date -u +%FT%TZ). Synchronize it, for example with: timedatectl set-ntp true"
 }
 
+# require_clock_before SECONDS fails if the clock shows a later time. The other nodes would reject the tokens that the host issues.
+require_clock_before() {
+	[ "$(date +%s)" -le "$1" ] ||
+		fail "the host is refused, because its clock is more than an hour ahead. Synchronize it, for example with: timedatectl set-ntp true"
+}
+
 # interface_of prints the interface of the first route on the standard input.
 interface_of() {
 	sed -n '1s/.* dev \([^ ]*\).*/\1/p'
 }
 
-# endpoint_interface prints the interface in the endpoint's subnet, unless that is the interface of the default route.
+# endpoint_interface prints the interface through which the endpoint is reachable without a router, unless that is
+# the interface of the default route.
 endpoint_interface() {
 	[ -n "$endpoint" ] || return 0
 	family=-4
 	[ "${endpoint#*:}" = "$endpoint" ] || family=-6
-	attached=$(ip $family route show match "$endpoint" | grep -v -e '^default' -e ' via ' | interface_of)
+	# The kernel routes the host's own addresses through lo.
+	attached=$(endpoint_addresses | sed -n '1s/ .*//p')
+	[ -n "$attached" ] || attached=$(ip $family route get "$endpoint" 2>/dev/null | sed -n '1{/ via /!p;}' | interface_of)
+	[ "$attached" != lo ] || return 0
 	[ "$attached" = "$(ip $family route show default | interface_of)" ] || echo "$attached"
 }
 

@@ -1,0 +1,79 @@
+package existinghost
+
+import (
+	"cmp"
+	_ "embed"
+	"slices"
+	"strings"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
+	"github.com/capk3s/capk3s/internal/nodetask/hostscript"
+	"github.com/capk3s/capk3s/internal/spec/k3srelease"
+	"github.com/capk3s/capk3s/pkg/k3s"
+)
+
+//go:embed check.sh
+var checkFunctions string
+
+// checkFile returns the script with which the bootstrap checks a host for this machine. config includes the drop-in files.
+func checkFile(spec *bootstrapv1.KThreesConfigSpec, m bootdata.Machine, config k3s.Config) bootdata.File {
+	var checks []string
+	add := func(words ...string) { checks = append(checks, hostscript.Words(words...)) }
+	environment := m.Install.Environment
+	binIsReadOnly := environment["INSTALL_K3S_BIN_DIR_READ_ONLY"] == "true"
+	airGapped := m.Install.AirGapped != nil && *m.Install.AirGapped
+	if !airGapped && !binIsReadOnly && environment["INSTALL_K3S_SKIP_DOWNLOAD"] == "" {
+		add("require_downloader")
+	}
+	if !binIsReadOnly {
+		add("require_writable_bin")
+	}
+	add("require_writable", config.DataDir(), "Set agentConfig.dataDir to a writable directory")
+	add("require_space", freePercent(m, config))
+	hasKubelet := config.Effective("disable-agent") != "true"
+	if hasKubelet && k3srelease.NeedsCgroupV2(m.Version, spec) {
+		add("require_cgroup_v2")
+	}
+	for _, port := range tcpPorts(m, config, hasKubelet) {
+		add("require_free_port", "tcp", port)
+	}
+	// A worker gets the backend from the servers, so it is unknown here.
+	if m.Role != bootdata.Worker && hasKubelet && cmp.Or(config.Effective("flannel-backend"), "vxlan") == "vxlan" {
+		add("require_free_vxlan_port")
+	}
+	switch m.Role {
+	case bootdata.FirstServer:
+		add("check_virtual_ip", "first")
+	case bootdata.JoiningServer, bootdata.RestoredServer:
+		add("check_virtual_ip", "joining")
+	}
+	header := "machine=any\n" + settings(m) + hostscript.Common + hostscript.Preflight + checkFunctions
+	return bootdata.SecretFile(bootdata.Dir+"/check.sh", []byte(header+strings.Join(checks, "\n")+"\n"))
+}
+
+// freePercent returns the share of a disk below which the kubelet evicts Pods, or "0" if the spec sets its own thresholds.
+func freePercent(m bootdata.Machine, config k3s.Config) string {
+	if strings.Contains(string(m.Kubelet)+strings.Join(config.Strings("kubelet-arg"), " "), "eviction") {
+		return "0"
+	}
+	return "5"
+}
+
+// tcpPorts returns the ports on which K3s listens. With bind-address, a load balancer on the host may use a port on a different address.
+func tcpPorts(m bootdata.Machine, config k3s.Config, hasKubelet bool) (ports []string) {
+	setsPort := func(flag string) bool { return strings.HasPrefix(strings.TrimLeft(flag, "-"), "port=") }
+	if hasKubelet && !slices.ContainsFunc(config.Strings("kubelet-arg"), setsPort) {
+		ports = append(ports, "10250")
+	}
+	if m.Role == bootdata.Worker {
+		return append(ports, cmp.Or(config.Effective("lb-server-port"), "6444"))
+	}
+	if config["bind-address"] == nil {
+		ports = append(ports, cmp.Or(config.Effective("https-listen-port"), "6443"))
+	}
+	if !config.HasDatastore() && config.Effective("disable-etcd") != "true" {
+		ports = append(ports, "2379", "2380")
+	}
+	return ports
+}

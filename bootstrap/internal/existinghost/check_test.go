@@ -1,0 +1,113 @@
+package existinghost
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
+	"github.com/capk3s/capk3s/test/taskhost"
+)
+
+// listen returns a command that keeps a TCP port in use.
+func listen(port string) string {
+	return "busybox nc -l -p " + port + " -e true >/dev/null 2>&1 & until busybox netstat -ltn | grep -q :" + port + "; do :; done"
+}
+
+func TestRender_NamesWhyAHostIsUnfitUnlessTheSpecAllowsIt(t *testing.T) {
+	t.Parallel()
+	type change = func(host, *bootdata.Machine)
+	command := func(text string) change { return func(_ host, m *bootdata.Machine) { m.PreCommands = []string{text} } }
+	mounts := func(arguments ...string) change {
+		return func(h host, _ *bootdata.Machine) { h.Mounts = append([]string{"--unshare-net"}, arguments...) }
+	}
+	setting := func(name, value string) change { return func(_ host, m *bootdata.Machine) { m.Config[name] = value } }
+	for name, tc := range map[string]struct {
+		prepare change
+		want    string
+		allow   change
+	}{
+		"the API's port": {command(listen("6443")), "port 6443/tcp is in use", setting("bind-address", "192.0.2.11")},
+		"etcd's port":    {command(listen("2380")), "port 2380/tcp is in use", setting("datastore-endpoint", "postgres://db")},
+		"cgroup v1": {
+			func(h host, m *bootdata.Machine) {
+				h.Write("/test/cgroup/cpu/tasks", "")
+				mounts("--ro-bind", h.Path("/test/cgroup"), "/sys/fs/cgroup")(h, m)
+			},
+			"has cgroup v1", func(_ host, m *bootdata.Machine) { m.Kubelet = []byte(`{"failCgroupV1":false}`) },
+		},
+		"no downloader": {
+			command(`mkdir -p /test/tools; ln -sf /usr/bin/* /test/tools; rm -f /test/tools/curl /test/tools/wget; export PATH=/usr/local/sbin:/test/tools`),
+			"neither curl nor wget", func(_ host, m *bootdata.Machine) {
+				m.Install.AirGapped = new(true)
+				m.Files = []bootdata.File{{Path: "/test/bin/k3s", Permissions: "0755", Content: []byte("#!/bin/sh\necho k3s version " + m.Version)}}
+			},
+		},
+		"a read-only directory": {
+			func(_ host, m *bootdata.Machine) { m.Install.Environment["INSTALL_K3S_BIN_DIR"] = "/usr/bin" },
+			"/usr/bin is read-only", func(_ host, m *bootdata.Machine) { m.Install.Environment["INSTALL_K3S_BIN_DIR"] = "/test/bin" },
+		},
+		"a nearly full disk": {
+			func(h host, _ *bootdata.Machine) {
+				h.Write("/test/disk", "/dev/sda 100000000 97000000 3000000 97% /\n")
+			},
+			"is nearly full", func(_ host, m *bootdata.Machine) { m.Kubelet = []byte(`{"evictionHard":{"nodefs.available":"1%"}}`) },
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			h, m := newHost(t), sshMachine()
+			tc.prepare(h, &m)
+			assert.Contains(t, h.bootstrap(m, "own"), tc.want)
+			assert.Empty(t, h.Read(taskhost.Starts))
+
+			h, m = newHost(t), sshMachine()
+			tc.prepare(h, &m)
+			tc.allow(h, &m)
+			assert.Empty(t, h.bootstrap(m, "own"))
+		})
+	}
+}
+
+func TestRender_RunsKubeVIPOnlyForAnUnusedAddress(t *testing.T) {
+	t.Parallel()
+	const (
+		pod = dataDir + "/agent/pod-manifests/kube-vip.yaml"
+		// The neighbor is in a network namespace of its own.
+		network = `PATH=$PATH:/usr/sbin:/sbin
+unshare -n sh -c ': >/test/neighbor; exec /usr/bin/sleep 100' >/dev/null 2>&1 &
+until [ -e /test/neighbor ]; do :; done
+ip link add eth0 up type veth peer eth1 netns $!; ip address add 192.0.2.11/24 dev eth0; ip address add 2001:db8::11/64 dev eth0 nodad
+nsenter -n -t $! sh -c 'ip link set eth1 up; ip address add 192.0.2.12/24 dev eth1'`
+	)
+	for name, tc := range map[string]struct {
+		role               bootdata.Role
+		endpoint, command  string
+		refusal, wantedPod string
+	}{
+		"an unused address":           {role: bootdata.FirstServer, endpoint: "192.0.2.10", wantedPod: `vip_subnet "32"`},
+		"a different device":          {role: bootdata.FirstServer, endpoint: "192.0.2.12", refusal: "192.0.2.12 is the address of a different device"},
+		"a load balancer":             {role: bootdata.FirstServer, endpoint: "192.0.2.12", command: "rm " + pod},
+		"a host that is down":         {role: bootdata.FirstServer, endpoint: "192.0.2.13", command: "export ENDPOINT_HOST=pi3", refusal: "address of pi3"},
+		"the virtual IP of a server":  {role: bootdata.JoiningServer, endpoint: "192.0.2.12", wantedPod: `vip_subnet "32"`},
+		"the own address of a server": {role: bootdata.JoiningServer, endpoint: "192.0.2.12", command: "export ENDPOINT_HOST=pi2"},
+		"its own address":             {role: bootdata.FirstServer, endpoint: "2001:DB8:0::11"},
+		"an unused IPv6 address":      {role: bootdata.JoiningServer, endpoint: "2001:db8::10", wantedPod: `vip_subnet "128"`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			h, m := newHost(t), sshMachine()
+			h.useRealNetwork()
+			m.Role, m.Endpoint.Host, m.PreCommands = tc.role, tc.endpoint, []string{network, tc.command}
+			m.Files = []bootdata.File{{Path: pod, Content: []byte(`vip_subnet "32"`)}}
+			output := h.bootstrap(m, "own")
+			if tc.refusal != "" {
+				assert.Contains(t, output, tc.refusal)
+				return
+			}
+			require.Empty(t, output)
+			assert.Equal(t, tc.wantedPod, h.files()[pod])
+		})
+	}
+}
