@@ -5,10 +5,14 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	clusterctlv1 "sigs.k8s.io/cluster-api/cmd/clusterctl/api/v1alpha3"
 	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/infrastructure/internal/claim"
@@ -64,7 +68,9 @@ func TestProvider_EndsADeletionAndCleansTheHostLater(t *testing.T) {
 			return func() { f.routes.Store("a", d.server.Address) }
 		},
 		infrav1.SecretInvalidReason: func(f *fixture, _ *disk) func() {
+			f.awaitSecretHeld(true)
 			f.delete(f.secret())
+			require.NoError(t, env.Client.Patch(t.Context(), f.secret(), client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`))))
 			return func() { env.Create(t, f.secret()) }
 		},
 		infrav1.CleanupFailedReason: func(_ *fixture, d *disk) func() {
@@ -111,4 +117,44 @@ func TestProvider_ErasesNothingWithoutADeletedMachineOrDuringAMove(t *testing.T)
 
 	d.Run("sh", "/var/lib/cluster-api-k3s/cleanup.sh", "--force")
 	f.awaitState(host, infrav1.HostAvailable)
+}
+
+// awaitSecretHeld waits until the Secret has the finalizer, or no longer has it.
+func (f *fixture) awaitSecretHeld(held bool) {
+	f.t.Helper()
+	secret := f.secret()
+	f.until(secret, func() bool { return len(secret.Finalizers) > 0 == held })
+}
+
+func TestProvider_CleansTheHostsOfATeardown(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t).start()
+	d := f.addDisk(t, "a")
+	host, machine := f.provision("a")
+	f.awaitSecretHeld(true)
+	f.delete(f.secret())
+	f.delete(host)
+	assert.Contains(t, f.await(host, infrav1.SecretInvalidReason), "is being deleted")
+	f.deleteMachine(machine)
+	for _, object := range []client.Object{machine, host, f.secret()} {
+		f.awaitGone(object)
+	}
+	assert.NoFileExists(t, d.Path(tokenFile))
+}
+
+func TestProvider_ErasesNothingInADeletedNamespace(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t).start()
+	d := f.addDisk(t, "a")
+	host, machine := f.provision("a")
+	f.awaitSecretHeld(true)
+	f.delete(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: host.Namespace}})
+	f.deleteMachine(machine)
+	f.awaitGone(machine)
+	for _, object := range []client.Object{f.secret(), host} {
+		f.delete(object)
+	}
+	f.awaitGone(host)
+	f.awaitGone(f.secret())
+	assert.FileExists(t, d.Path(tokenFile))
 }

@@ -5,8 +5,10 @@ import (
 	"context"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
+	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
@@ -67,6 +69,7 @@ func (p *Provider) contactHost(ctx context.Context, s *hostScope) (time.Duration
 			host.Status.ProviderID = report.Claim
 			host.Status.Addresses = addressesOf(host, report)
 			host.Status.ObservedRevision = claim.Revision(host)
+			setCgroupCondition(host, report)
 		}
 	})
 	if err == nil && !wasQuarantined && result.state == infrav1.HostQuarantined {
@@ -83,6 +86,14 @@ func (p *Provider) contactHost(ctx context.Context, s *hostScope) (time.Duration
 	}
 	p.retries.AddWith(connectionRetry, s.attempt(), "", time.Now())
 	return p.delay(s.attempt()), nil
+}
+
+func setCgroupCondition(host *infrav1.KThreesSSHHost, report hostops.Report) {
+	if !report.CgroupV1 {
+		conditions.Delete(host, infrav1.CgroupV2Condition)
+		return
+	}
+	conditions.Set(host, metav1.Condition{Type: infrav1.CgroupV2Condition, Status: metav1.ConditionFalse, Reason: "CgroupV1"})
 }
 
 func addressesOf(host *infrav1.KThreesSSHHost, report hostops.Report) (addresses []clusterv1.MachineAddress) {

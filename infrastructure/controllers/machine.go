@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -31,6 +32,9 @@ type machineScope struct {
 	pool []infrav1.KThreesSSHHost
 
 	provisioned bool
+
+	// namespaceDeleted is read only for a deleted machine.
+	namespaceDeleted bool
 }
 
 func (p *Provider) reconcileMachine(ctx context.Context, key client.ObjectKey) (time.Duration, error) {
@@ -66,6 +70,11 @@ func (p *Provider) readMachine(ctx context.Context, key client.ObjectKey) (*mach
 	if deleted {
 		// A stale cache could hide a pause or a reservation.
 		reader = p.APIReader
+		namespace := &corev1.Namespace{}
+		if err := reader.Get(ctx, client.ObjectKey{Name: key.Namespace}, namespace); err != nil {
+			return nil, err
+		}
+		s.namespaceDeleted = !namespace.DeletionTimestamp.IsZero()
 	}
 	if s.cluster, err = find(ctx, reader, key.Namespace, machine.Labels[clusterv1.ClusterNameLabel], &clusterv1.Cluster{}); err != nil {
 		return nil, err

@@ -12,10 +12,12 @@ import (
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/infrastructure/internal/hostops"
 	"github.com/capk3s/capk3s/internal/backoff"
+	"github.com/capk3s/capk3s/internal/existinghosts"
 	"github.com/capk3s/capk3s/internal/nodetask/hostscript"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
@@ -36,7 +38,11 @@ func (p *Provider) bootstrap(ctx context.Context, s *machineScope) error {
 		if err != nil {
 			return err
 		}
-		script = hostops.Bootstrap(s.host, id, data)
+		endpointHost, err := p.findEndpointHost(ctx, s)
+		if err != nil {
+			return err
+		}
+		script = hostops.Bootstrap(s.host, id, data, endpointHost)
 	}
 	report, failure := p.run(ctx, s.host, script)
 	if report.Started {
@@ -60,6 +66,21 @@ func (p *Provider) bootstrap(ctx context.Context, s *machineScope) error {
 	}
 	p.retries.AddWith(policy, operation, failure.Message, time.Now())
 	return failure.RetryIn(p.delay(operation))
+}
+
+// findEndpointHost returns the name of a different host in the machine's pool whose own address is the endpoint, or "".
+func (p *Provider) findEndpointHost(ctx context.Context, s *machineScope) (string, error) {
+	hosts := &infrav1.KThreesSSHHostList{}
+	if err := p.Client.List(ctx, hosts, client.InNamespace(s.machine.Namespace), client.UnsafeDisableDeepCopy); err != nil {
+		return "", err
+	}
+	for i := range hosts.Items {
+		host := &hosts.Items[i]
+		if host.Name != s.host.Name && host.Spec.Pool == s.host.Spec.Pool && existinghosts.HasAddress(host, s.cluster.Spec.ControlPlaneEndpoint.Host) {
+			return host.Name, nil
+		}
+	}
+	return "", nil
 }
 
 var bootstrapRetry = backoff.Policy{First: 10 * time.Second, Limit: 5 * time.Minute, Factor: 2}

@@ -46,6 +46,9 @@ func planRelease(s *machineScope, now time.Time) (released claim.Claim, wait *re
 	case s.machine.Spec.Host == "":
 		// The host has at most the claim.
 		return own.Release(now), nil
+	case s.namespaceDeleted:
+		// That is often an accident, which a backup can undo only while the hosts have their data.
+		return claim.Claim{}, nil
 	case s.owner == nil, s.owner.DeletionTimestamp.IsZero():
 		// The node was neither drained nor removed from etcd, and may still be needed.
 		return claim.Claim{}, nil

@@ -25,7 +25,8 @@ import (
 // +kubebuilder:rbac:groups=infrastructure.cluster.x-k8s.io,resources=kthreessshhosts;kthreessshmachines,verbs=get;list;watch;patch
 // +kubebuilder:rbac:groups=infrastructure.cluster.x-k8s.io,resources=kthreessshhosts/status;kthreessshmachines/status,verbs=patch
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=clusters;machines,verbs=get;list;watch
-// +kubebuilder:rbac:groups="",resources=secrets,verbs=get;list;watch
+// +kubebuilder:rbac:groups="",resources=secrets,verbs=get;list;watch;patch
+// +kubebuilder:rbac:groups="",resources=namespaces,verbs=get
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create;patch
 
 // Provider reconciles KThreesSSHHosts and KThreesSSHMachines. It is exported for the manager, and is not a supported API.
@@ -43,6 +44,7 @@ type Provider struct {
 	// dial replaces the network in tests.
 	dial sshclient.DialFunc
 
+	secrets secretNames
 	retries backoff.Retries
 }
 

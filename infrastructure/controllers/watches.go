@@ -31,13 +31,16 @@ func relatedObjects(object client.Object) []string {
 	}
 }
 
-// SetupWithManager adds both controllers.
+// SetupWithManager adds the controllers.
 func (p *Provider) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) error {
 	if err := mgr.GetFieldIndexer().IndexField(ctx, &infrav1.KThreesSSHMachine{}, relatedIndex, relatedObjects); err != nil {
 		return fmt.Errorf("indexing the KThreesSSHMachines: %w", err)
 	}
-	secrets, err := p.watchSecrets(mgr)
+	err := mgr.GetFieldIndexer().IndexField(ctx, &infrav1.KThreesSSHHost{}, secretIndex, secretNameOf)
 	if err != nil {
+		return fmt.Errorf("indexing the KThreesSSHHosts: %w", err)
+	}
+	if p.secrets, err = p.newSecretNames(mgr); err != nil {
 		return err
 	}
 	complete := func(b *ctrl.Builder, r reconcileFunc) error {
@@ -46,12 +49,15 @@ func (p *Provider) SetupWithManager(ctx context.Context, mgr ctrl.Manager, optio
 	}
 	hosts := ctrl.NewControllerManagedBy(mgr).For(&infrav1.KThreesSSHHost{}).
 		Watches(&infrav1.KThreesSSHMachine{}, handler.EnqueueRequestsFromMapFunc(hostOfMachine)).
-		WatchesRawSource(secrets)
+		WatchesRawSource(p.secrets.source(handler.EnqueueRequestsFromMapFunc(p.hostsOfSecret)))
+	secrets := ctrl.NewControllerManagedBy(mgr).Named("sshsecret").
+		Watches(&infrav1.KThreesSSHHost{}, handler.EnqueueRequestsFromMapFunc(secretOfHost)).
+		WatchesRawSource(p.secrets.source(&handler.EnqueueRequestForObject{}))
 	machines := ctrl.NewControllerManagedBy(mgr).For(&infrav1.KThreesSSHMachine{}).
 		Watches(&infrav1.KThreesSSHHost{}, p.enqueueMachines(infrav1.HostKind)).
 		Watches(&clusterv1.Machine{}, p.enqueueMachines("Machine")).
 		Watches(&clusterv1.Cluster{}, p.enqueueMachines(clusterv1.ClusterKind))
-	return errors.Join(complete(hosts, p.reconcileHost), complete(machines, p.reconcileMachine))
+	return errors.Join(complete(hosts, p.reconcileHost), complete(machines, p.reconcileMachine), complete(secrets, p.reconcileSecret))
 }
 
 // reconcileFunc returns the delay until the next reconcile, or zero if a watch triggers it.

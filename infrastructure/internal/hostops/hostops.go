@@ -22,6 +22,9 @@ var operations string
 // maxClockLag is how far a new CA is backdated.
 const maxClockLag = 5 * time.Minute
 
+// maxClockLead tolerates a clock that has drifted, but not one that is set to the wrong time zone or date.
+const maxClockLead = time.Hour
+
 // Job is a script that continues if the connection is lost.
 type Job string
 
@@ -44,9 +47,10 @@ func Claim(host *infrav1.KThreesSSHHost, c claim.Claim, now time.Time) string {
 // Watch reports the state of a job, after waiting briefly for its end.
 func Watch(id string, job Job) string { return script(id, "watch_job", string(job)) }
 
-// Bootstrap starts the bootstrap data.
-func Bootstrap(host *infrav1.KThreesSSHHost, id string, data []byte) string {
-	variables := "machine=" + hostscript.Words(id) + "\nhost_settings=" + hostscript.Words(hostSettings(host, id)) + "\n"
+// Bootstrap starts the bootstrap data. endpointHost names a different host whose own address is the cluster's endpoint, or is empty.
+func Bootstrap(host *infrav1.KThreesSSHHost, id string, data []byte, endpointHost string) string {
+	variables := "machine=" + hostscript.Words(id) + "\nhost_settings=" + hostscript.Words(hostSettings(host, id)) + "\n" +
+		"export ENDPOINT_HOST=" + hostscript.Words(endpointHost) + "\n"
 	return script(id, "start_bootstrap", encode(variables+string(data)))
 }
 
@@ -69,7 +73,7 @@ func cleanup(id string) string { return header(id) + hostscript.Common + hostscr
 func encode(text string) string { return base64.StdEncoding.EncodeToString([]byte(text)) }
 
 func requirements(host *infrav1.KThreesSSHHost, now time.Time) []string {
-	arguments := []string{strconv.FormatInt(now.Add(-maxClockLag).Unix(), 10)}
+	arguments := []string{strconv.FormatInt(now.Add(-maxClockLag).Unix(), 10), strconv.FormatInt(now.Add(maxClockLead).Unix(), 10)}
 	for _, address := range host.Spec.NodeIPs {
 		arguments = append(arguments, net.ParseIP(address).String())
 	}

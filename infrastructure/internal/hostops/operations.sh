@@ -30,6 +30,7 @@ finish() {
 	[ ! -e "$state/owner" ] || report owner "$(head -n 1 "$state/owner")"
 	[ ! -e "$state/addresses" ] || sed 's/^/k3s-report: address /' "$state/addresses"
 	[ ! -e /etc/cluster-api/k3s/done ] || report bootstrapped
+	! has_cgroup_v1 || report cgroup 1
 	report name "$(uname -n)"
 	exit 0
 }
@@ -39,7 +40,7 @@ is_running() {
 	[ -e "$job/lock" ] && ! flock -n "$job/lock" true 2>/dev/null && [ -e "$job/lock" ]
 }
 
-# inspect EARLIEST-TIME NODE-IP... checks a host that has no claim.
+# inspect EARLIEST-TIME LATEST-TIME NODE-IP... checks a host that has no claim.
 inspect() {
 	[ ! -e "$state/machine" ] || return 0
 	require_tools
@@ -47,7 +48,8 @@ inspect() {
 	require_unused
 	require_cgroups
 	require_clock "$1"
-	shift
+	require_clock_before "$2"
+	shift 2
 	for address; do
 		ip -o address show | grep -qF " $address/" || fail "the host is refused, because it does not have the address $address. Correct spec.nodeIPs"
 	done
@@ -64,7 +66,8 @@ claim() {
 	begin_claim "$2"
 	echo "$1" >"$state/owner"
 	# Later, the host also has the addresses of Pods and of the endpoint. Local bridges have the same address on every host.
-	ip -o address show scope global | awk '$2 !~ /^(docker|br-|virbr|lxcbr|podman|cni|flannel)/ { sub("/.*", "", $4); print $4 }' >"$state/addresses"
+	internal='(docker|virbr|lxcbr|podman|cni|flannel|cilium_|tunl)[^ ]*|br-[0-9a-f]{12}|[^ ]*\.cali(co)?'
+	ip -o address show scope global | grep -Ev "^[0-9]+: ($internal) " | awk '{ sub("/.*", "", $4); print $4 }' >"$state/addresses"
 	commit_claim
 }
 

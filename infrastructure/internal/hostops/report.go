@@ -18,6 +18,7 @@ type Report struct {
 
 	HostName  string
 	Addresses []string
+	CgroupV1  bool
 
 	// Started is true if the operation has started its job, and Running is true while that job runs.
 	Started, Running, Bootstrapped bool
@@ -65,6 +66,8 @@ func (r *Report) set(key, value string) {
 		if net.ParseIP(value) != nil && len(r.Addresses) < maxAddresses {
 			r.Addresses = append(r.Addresses, value)
 		}
+	case "cgroup":
+		r.CgroupV1 = value == "1"
 	case "bootstrapped":
 		r.Bootstrapped = true
 	case "name":
