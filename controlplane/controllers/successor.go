@@ -12,6 +12,7 @@ import (
 	"github.com/capk3s/capk3s/bootstrap/rendered"
 	"github.com/capk3s/capk3s/controlplane/internal/hostpool"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/internal/spec/k3srelease"
 	"github.com/capk3s/capk3s/internal/spec/speccheck"
 	"github.com/capk3s/capk3s/internal/token/tokenprobe"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -109,6 +110,9 @@ func (r *Reconciler) readHosts(ctx context.Context, s *scope) {
 	var err error
 	if s.hosts, err = hostpool.Read(ctx, r.APIReader, s.Template, s.now); err != nil {
 		ctrl.LoggerFrom(ctx).Info("Failed to read the existing hosts. Continuing without checking them", "cause", err.Error())
+	}
+	if spec := &s.ControlPlane.Spec; s.hosts != nil && s.ControlPlane.Status.Version != "" {
+		s.hosts.NeedsCgroupV2 = k3srelease.BeginsToNeedCgroupV2(s.ControlPlane.Status.Version, spec.Version, &spec.KThreesConfigSpec)
 	}
 }
 

@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/internal/existinghosts"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
@@ -44,6 +45,9 @@ type Pool struct {
 	Name  string
 	Hosts []infrav1.KThreesSSHHost
 	Now   time.Time
+
+	// NeedsCgroupV2 is true if a new server cannot use a host with cgroup v1.
+	NeedsCgroupV2 bool
 }
 
 // Read returns the pool of an infrastructure machine template, or nil if the template is nil or has a different kind.
@@ -102,7 +106,14 @@ func (p *Pool) ForSuccessor(released []string) Verdict {
 	for _, host := range candidates {
 		problem := cmp.Or(problemOf(host), deletionOf(host))
 		if problem == "" {
-			return p.login(host)
+			// The login also shows whether the host has been rebooted with a different cgroup version.
+			login := p.login(host)
+			if login.Err != nil || !p.NeedsCgroupV2 {
+				return login
+			}
+			if problem = existinghosts.CgroupProblem(host); problem == "" {
+				return login
+			}
 		}
 		problems = append(problems, problem)
 	}

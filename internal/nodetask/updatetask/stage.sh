@@ -30,10 +30,19 @@ check_input() {
 	[ ! -e "$source-content" ] || need "$path" "$(kibibytes "$source-content")"
 }
 
+# check_cgroups refuses the upgrade to 1.35, whose kubelet exits on a host with cgroup v1 unless its configuration allows that.
+check_cgroups() {
+	from=${installed#v1.} to=${version#v1.}
+	[ "${from%%.*}" -lt 35 ] && [ "${to%%.*}" -ge 35 ] && [ -d /sys/fs/cgroup/cpu ] && [ ! -e /sys/fs/cgroup/cgroup.controllers ] || return 0
+	grep -Eqrs 'failCgroupV1"?: *false|fail-cgroupv1=false' /etc/rancher/k3s "$TASK_DATA_DIR/agent/etc/kubelet.conf.d" "$TASK_INPUTS"/file-*-content ||
+		unsupported "K3s $version does not start with cgroup v1. Boot the host with cgroup v2, or first set failCgroupV1 to false in agentConfig.kubeletConfiguration."
+}
+
 check_host() {
 	[ ! -e "$bootstrap/bootstrap.sh" ] || [ -e "$bootstrap/done" ] ||
 		fail BootstrapUnfinished "The bootstrap script of the host has not finished. If it has failed, replace the Machine."
 	find_binary
+	check_cgroups
 	check_replaceable "$units/$unit.d/$guard"
 	check_replaceable "$state"
 	[ "$installed" = "$version" ] || check_replaceable "$binary"

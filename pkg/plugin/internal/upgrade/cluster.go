@@ -230,6 +230,9 @@ func checkUpgrade(ctx context.Context, s *target.Scope, steps [][]*versionedObje
 	if err := checkSpareHosts(ctx, s, steps, version); err != nil {
 		return err
 	}
+	if err := checkCgroups(ctx, s, steps, version); err != nil {
+		return err
+	}
 	if err := checkEtcdUpgrade(ctx, s, version); err != nil {
 		return err
 	}
@@ -245,23 +248,6 @@ func checkUpgrade(ctx context.Context, s *target.Scope, steps [][]*versionedObje
 		}
 		if err != nil {
 			return err
-		}
-	}
-	return nil
-}
-
-// checkSpareHosts returns a [*refusal.Error] if a new Machine of the upgrade would wait for an existing host.
-func checkSpareHosts(ctx context.Context, s *target.Scope, steps [][]*versionedObject, version string) error {
-	if !upgradesInPlace(s) {
-		if err := s.CheckSpareHost(ctx); err != nil {
-			return err
-		}
-	}
-	for _, v := range slices.Concat(steps...) {
-		if deployment, ok := v.object.(*clusterv1.MachineDeployment); ok && *v.version != version {
-			if err := s.CheckSpareWorkerHost(ctx, deployment); err != nil {
-				return err
-			}
 		}
 	}
 	return nil
