@@ -60,8 +60,12 @@ func (c *faultCluster) makeMistake(mistake faults.Mistake, server string) (corre
 			c.runAsUser("kubectl delete secret my-cluster-token")
 			return func() {}
 		}
-		c.runAsUser("kubectl delete secret " + c.sshSecret())
-		return c.addHosts
+		c.runAsUser("kubectl delete secrets --wait=false --field-selector=type=" + infrav1.SecretType)
+		return func() {
+			c.runAsUser(`for secret in $(kubectl get secrets --output=name --field-selector=type=` + infrav1.SecretType + `); do
+kubectl patch $secret --type=merge --patch='{"metadata":{"finalizers":null}}'; done`)
+			c.addHosts()
+		}
 	case faults.DeletedHosts:
 		if !c.existingHosts {
 			return c.deleteTemplate()
@@ -89,10 +93,6 @@ func (c *faultCluster) addFlag(bad badFlag) (revert func()) {
 	}
 	set(append(before, bad.flag)...)
 	return func() { set(before...) }
-}
-
-func (c *faultCluster) sshSecret() string {
-	return getNamed(c.cluster, "pi1", &infrav1.KThreesSSHHost{}).Spec.SecretName
 }
 
 // deleteTemplate deletes the docker provider's counterpart of the hosts, and returns the function that creates it again.

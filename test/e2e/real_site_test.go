@@ -63,7 +63,7 @@ func installInfrastructure(t *testing.T, user *quickstart.User) {
 	}
 }
 
-// addHosts sets the hosts of the pool "servers" or "workers", as docs/ssh.md describes.
+// addHosts adds hosts to the pool "servers" or "workers", as docs/ssh.md describes.
 func (c *siteCluster) addHosts(pool string, hosts ...int) {
 	c.t.Helper()
 	arguments := "--known-hosts=known_hosts --proxy-url=" + c.proxy
@@ -85,9 +85,14 @@ func (c *siteCluster) createFrom(page, patch string, replacements ...string) {
 func (c *siteCluster) createWith(page, patches string, replacements ...string) {
 	c.t.Helper()
 	doc := readSection(c.t, page, "Create the cluster")
+	patches += kustomizePatch("KThreesControlPlane", "spec: {kthreesConfigSpec: {agentConfig: "+allowCgroupV1+"}}") +
+		kustomizePatch("KThreesConfigTemplate", "spec: {template: {spec: {agentConfig: "+allowCgroupV1+"}}}")
 	c.runAsUser("export KUBE_VIP_IMAGE="+environment.VirtualIPImage+"\n"+doc.sh[0]+saveAs("kustomization.yaml", "resources: [my-cluster.yaml]\npatches:\n"+patches)+
 		"kubectl kustomize -o my-cluster.yaml\n"+doc.sh[1], append(replacements, quickstart.FirstK3s, c.version, quickstart.SecondK3s, c.version)...)
 }
+
+// allowCgroupV1 is an agentConfig for hosts that share the cgroups of the computer that runs the tests.
+const allowCgroupV1 = `{"kubeletConfiguration": {"failCgroupV1": false}}`
 
 func kustomizePatch(kind, patch string) string {
 	return fmt.Sprintf("- {target: {kind: %s}, patch: %q}\n", kind, "kind: Any\nmetadata: {name: any}\n"+patch)

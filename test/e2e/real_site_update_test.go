@@ -93,7 +93,8 @@ func (s *dockerSuite) testOneHostSite(t *testing.T) {
 	setAudit := func(operation, resource string, flags ...string) {
 		const spec = "/spec/template/spec/kthreesConfigSpec"
 		patch := fmt.Sprintf(`[{"op": %q, "path": "/spec/patches/%d", "value": {"name": "audit", "definitions": [{"selector": %s, "jsonPatches": [
-			{"op": "add", "path": "%s/files/-", "value": %s}, {"op": "add", "path": "%[4]s/serverConfig/kubeAPIServerArg", "value": %[6]s}]}]}}]`,
+			{"op": "add", "path": "%s/files/-", "value": %s}, {"op": "add", "path": "%[4]s/serverConfig/kubeAPIServerArg", "value": %[6]s},
+			{"op": "add", "path": "%[4]s/agentConfig", "value": `+allowCgroupV1+`}]}]}}]`,
 			operation, patches, toJSON(t, class.Spec.Patches[patches-1].Definitions[0].Selector), spec, toJSON(t, auditPolicy(resource)), toJSON(t, append(flags, auditFlags...)))
 		c.runAsUser("kubectl patch clusterclass k3s-existing-hosts --type=json --patch='" + patch + "'")
 	}
@@ -128,7 +129,7 @@ func (s *dockerSuite) testOneHostSite(t *testing.T) {
 	})
 	c.scenario(t, "growth to three hosts", func() {
 		runs, writers := c.k3sRuns(), c.writers()
-		c.addHosts("servers", 1, 2, 3)
+		c.addHosts("servers", 2, 3)
 		c.patch(get(c.cluster, &clusterv1.Cluster{}), `{"spec":{"topology":{"controlPlane":{"replicas":3}}}}`)
 		c.runAsUser(readSection(c.t, "existing-host-operations.md", "Grow from one host to three").sh[1])
 		want.Servers = 3

@@ -34,7 +34,7 @@ func (s *dockerSuite) testHostRecovery(t *testing.T) {
 		runs := c.k3sRuns()
 		c.loseObjectsAndRestore()
 		settle()
-		c.runAsUser("clusterctl k3s hosts generate --pool my-cluster-workers --secret my-cluster-workers-ssh pi3=192.0.2.13 | kubectl replace -f -")
+		c.runAsUser("clusterctl k3s hosts generate --pool my-cluster-workers --secret my-cluster-workers-ssh-pi3 pi3=admin@192.0.2.13 | kubectl replace -f -")
 		c.move(other.At)
 		settle()
 		assert.Equal(c.t, runs, c.k3sRuns())

@@ -30,7 +30,8 @@ func (s *dockerSuite) testOneExistingHost(t *testing.T) {
 	c.addHosts("servers", 1)
 	c.addHosts("workers", 2)
 	asInV080 := kustomizePatch("Cluster", "spec: {infrastructureRef: null}") + kustomizePatch("KThreesSSHCluster", "$patch: delete")
-	c.createWith("ssh.md", asInV080, "192.0.2.10", "192.0.2.11", "count 3", "count 1")
+	ownToken := kustomizePatch("KThreesConfigTemplate", "spec: {template: {spec: {joinToken: PerMachine}}}")
+	c.createWith("ssh.md", asInV080+ownToken, "192.0.2.10", "192.0.2.11", "count 3", "count 1")
 	scale := func(workers int) {
 		c.scale(1, int32(workers))
 		c.awaitSpec(clusterSpec{Servers: 1, Workers: workers, Version: s.current})
@@ -62,6 +63,11 @@ systemd-run --working-directory=/var/lib/kubelet/plugins/busy sleep infinity`)
 		assert.Equal(c.t, "kept", c.runOn("host-2", "cat /srv/share/file"))
 		c.requirePristine("host-2")
 	})
+	c.scenario(t, "cleanup of a worker that has rebooted", c.workerScenario(scale, c.testRebootedWorker))
+	c.scenario(t, "sudo's input log", c.workerScenario(scale, c.testInputLog))
+	c.scenario(t, "a port in use", c.workerScenario(scale, c.testPortInUse))
+	c.scenario(t, "causes of a failed login", c.testLoginFailures)
+	c.scenario(t, "a K3s that replaced the Machine's", c.workerScenario(scale, c.testReplacedK3s))
 	c.scenario(t, "a host that returns", func() {
 		scale(1)
 		c.runOn("host-2", "systemctl stop ssh")
@@ -190,8 +196,10 @@ func (s *dockerSuite) testExistingHosts(t *testing.T) {
 		c.measureFailover()
 		requireData()
 	})
-	c.scenario(t, "deletion", func() {
+	c.scenario(t, "teardown", func() {
+		c.runAsUser("kubectl delete kthreessshhosts --all --wait=false\nkubectl delete secrets --wait=false --field-selector=type=" + infrav1.SecretType)
 		c.remove()
+		c.runAsUser("while kubectl get kthreessshhosts,secrets --output=name | grep pi; do sleep 1; done")
 		c.requirePristine("host-1", "host-2", "host-3")
 	})
 }
