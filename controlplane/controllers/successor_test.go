@@ -195,3 +195,16 @@ func TestSpecValid_WarnsOfDataThatExceedsTheLimitOfTheCloud(t *testing.T) {
 	assert.Contains(t, c.Message, "Hetzner Cloud")
 	assert.Nil(t, decide(s).delete)
 }
+
+func TestDecide_KeepsAServerWhoseHostCannotRunTheNewVersion(t *testing.T) {
+	for _, needsCgroupV2 := range []bool{true, false} {
+		s := onHosts(newRollout(0))
+		s.hosts.NeedsCgroupV2 = needsCgroupV2
+		conditions.Set(&s.hosts.Hosts[0], condition(infrav1.CgroupV2Condition, metav1.ConditionFalse, "CgroupV1", ""))
+		require.NotEmpty(t, logIn(s), "the host may have been rebooted since its last login")
+		p := decide(s)
+		if assert.Equal(t, needsCgroupV2, p.delete == nil, waitMessages(p)) && needsCgroupV2 {
+			assert.Contains(t, waitMessages(p), "Host h0 has cgroup v1")
+		}
+	}
+}

@@ -1,9 +1,13 @@
 package controllers
 
 import (
+	"fmt"
+	"os"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -65,4 +69,34 @@ func TestProvider_ReportsThePendingDeletionOfAClaimedHost(t *testing.T) {
 	host = f.addHost("a")
 	f.await(host, clusterv1.ReadyReason)
 	assert.Equal(t, machine.Name, host.Status.Machine)
+}
+
+func TestProvider_RefusesAHostWhoseClockIsAhead(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t).start()
+	d := f.addDisk(t, "a")
+	d.Write("/test/bin/date", fmt.Sprintf("#!/bin/sh\necho %d", time.Now().Add(2*time.Hour).Unix()))
+	require.NoError(t, os.Chmod(d.Path("/test/bin/date"), 0o755))
+	assert.Contains(t, f.await(f.addHost("a"), infrav1.UnfitReason), "an hour ahead")
+}
+
+func TestProvider_ReportsTheAddressOfAHostsOwnBridge(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t).start()
+	f.addDisk(t, "a").Write("/test/addresses", "2: br-lan inet 192.0.2.11/24\n3: br-0123456789ab inet 172.18.0.1/16\n4: cilium_host inet 10.42.0.77/32\n")
+	host, _ := f.provision("a")
+	assert.Equal(t, []clusterv1.MachineAddress{{Type: clusterv1.MachineInternalIP, Address: "192.0.2.11"}}, host.Status.Addresses[1:])
+}
+
+func TestFindEndpointHost_NamesADifferentHostOfThePool(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t)
+	first, second := f.addHost("192.0.2.11"), f.addHost("192.0.2.12")
+	s := &machineScope{machine: &infrav1.KThreesSSHMachine{ObjectMeta: f.meta("m")}, cluster: &clusterv1.Cluster{}, host: first}
+	for endpoint, want := range map[string]string{"192.0.2.10": "", first.Spec.Address: "", second.Spec.Address: second.Name, "example.test": ""} {
+		s.cluster.Spec.ControlPlaneEndpoint.Host = endpoint
+		name, err := (&Provider{Client: env.Client}).findEndpointHost(t.Context(), s)
+		require.NoError(t, err)
+		assert.Equal(t, want, name, endpoint)
+	}
 }

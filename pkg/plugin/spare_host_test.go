@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
@@ -52,4 +53,25 @@ func TestReplacingCommands_RefuseAPoolWithoutAFreeHost(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestUpgrade_RefusesK3s135ForAHostWithCgroupV1(t *testing.T) {
+	t.Parallel()
+	fleet := newFleet(t)
+	member := fleet.add(t, "c1", "v1.34.12+k3s1")
+	f := &fixture{cluster: member.cluster, controlPlane: member.controlPlane}
+	host := &infrav1.KThreesSSHHost{
+		ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: "a"}, Spec: infrav1.KThreesSSHHostSpec{Pool: "p", Address: "localhost:1", SecretName: "ssh"},
+	}
+	env.Create(t, host)
+	host.Status.Machine = f.server(t, "m0", nil).Spec.InfrastructureRef.Name
+	conditions.Set(host, metav1.Condition{Type: infrav1.CgroupV2Condition, Status: metav1.ConditionFalse, Reason: "CgroupV1"})
+	require.NoError(t, env.Client.Status().Update(t.Context(), host))
+	upgrade := func() string { return fleet.run(t, "upgrade", "c1", "--dry-run", "--version", "v1.35.9+k3s1").out }
+	assert.Regexp(t, "Refused +Host a has cgroup v1", upgrade())
+
+	f.changeControlPlane(t, func(cp *controlplanev1.KThreesControlPlane) {
+		cp.Spec.KThreesConfigSpec.AgentConfig.KubeletArgs = []string{"fail-cgroupv1=false"}
+	})
+	assert.NotContains(t, upgrade(), "Host a has cgroup v1")
 }

@@ -138,3 +138,16 @@ func TestScripts_PassShellcheck(t *testing.T) {
 		taskhost.Shellcheck(t, h.Read(taskhost.DataDir+"/capk3s/task/script"))
 	}
 }
+
+func TestStage_RefusesK3s135WithCgroupV1UnlessTheKubeletAllowsIt(t *testing.T) {
+	t.Parallel()
+	h := newHost(t, "server", taskhost.Release{Version: "v1.35.9+k3s1", Etcd: 6})
+	h.Write(taskhost.Binary, taskhost.Release{Version: "v1.34.12+k3s1", Etcd: 6}.String())
+	h.Write("/test/cgroup/cpu/tasks", "")
+	h.Mounts = append(h.Mounts, "--ro-bind", h.Path("/test/cgroup"), "/sys/fs/cgroup")
+	assert.Contains(t, h.run(Stage(h.update)).Message, "does not start with cgroup v1")
+
+	h.clean()
+	h.update.Files = append(h.update.Files, File{Path: taskhost.DataDir + "/agent/etc/kubelet.conf.d/50.conf", Content: []byte(`{"failCgroupV1":false}`)})
+	h.mustRun(Stage(h.update))
+}
