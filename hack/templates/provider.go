@@ -19,7 +19,7 @@ type provider struct {
 	// APIVersion is the API version of the infrastructure provider's objects.
 	APIVersion string `yaml:"apiVersion"`
 	Cluster    struct {
-		Kind string    `yaml:"kind"`
+		Kind string `yaml:"kind"`
 		// Spec is empty if the plain template sets the endpoint in the Cluster.
 		Spec yaml.Node `yaml:"spec"`
 		// Annotations are set only in a hosted flavor.
