@@ -179,8 +179,11 @@ func registerNode(ctx context.Context, servers *workload, machine *clusterv1.Mac
 	if err := env.Client.Create(ctx, node); err != nil && !apierrors.IsAlreadyExists(err) {
 		return fmt.Errorf("creating Node %s: %w", node.Name, err)
 	}
+	// A patch does not conflict with Cluster API, which labels a new Node at once.
+	registered := node.DeepCopy()
+	registered.Status = corev1.NodeStatus{}
 	node.Status = status
-	if err := env.Client.Status().Update(ctx, node); err != nil {
+	if err := env.Client.Status().Patch(ctx, node, client.MergeFrom(registered)); err != nil {
 		return fmt.Errorf("writing the status of Node %s: %w", node.Name, err)
 	}
 	return nil
