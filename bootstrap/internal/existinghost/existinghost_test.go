@@ -25,7 +25,7 @@ const (
 // installScript leaves files that a real K3s leaves. As in K3s, its uninstall script keeps the node password and the drop-ins.
 const installScript = `echo installed >>/test/starts
 mkdir -p /etc/rancher/node /var/lib/rancher/k3s/server
-touch /etc/systemd/system/k3s.service /etc/rancher/node/password /var/lib/rancher/k3s/server/token
+touch /etc/systemd/system/k3s.service /etc/rancher/node/password /var/lib/rancher/k3s/server/token /run/k3s-restore.log
 echo 'rm -rf /etc/systemd/system/k3s.service /etc/rancher/k3s "$K3S_DATA_DIR" "$0"' >/test/bin/k3s-uninstall.sh`
 
 type host struct {

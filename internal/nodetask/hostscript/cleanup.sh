@@ -160,5 +160,5 @@ restore_links
 restore_existing_files
 remove_pod_logs
 [ -z "$(first_trace)" ] || fail "the file $(first_trace) is on a mounted volume, or could not be removed. Remove it, and run: sh $state/cleanup.sh --force"
-rm -f "$sentinel"
+rm -f "$sentinel" /run/k3s-restore.log
 release
