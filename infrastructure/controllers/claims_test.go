@@ -10,8 +10,8 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
-	"github.com/capk3s/capk3s/infrastructure/internal/claim"
-	"github.com/capk3s/capk3s/infrastructure/internal/hostops"
+	"github.com/capk3s/capk3s/internal/existinghosts/claim"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/test/taskhost"
 )

@@ -4,7 +4,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
-	"github.com/capk3s/capk3s/infrastructure/internal/claim"
+	"github.com/capk3s/capk3s/internal/existinghosts/claim"
 	"github.com/capk3s/capk3s/internal/text"
 )
 

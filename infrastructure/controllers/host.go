@@ -12,8 +12,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
-	"github.com/capk3s/capk3s/infrastructure/internal/claim"
-	"github.com/capk3s/capk3s/infrastructure/internal/hostops"
+	"github.com/capk3s/capk3s/internal/existinghosts/claim"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 

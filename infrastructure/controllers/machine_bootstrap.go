@@ -15,9 +15,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
-	"github.com/capk3s/capk3s/infrastructure/internal/hostops"
 	"github.com/capk3s/capk3s/internal/backoff"
 	"github.com/capk3s/capk3s/internal/existinghosts"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/internal/nodetask/hostscript"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )

@@ -15,8 +15,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
-	"github.com/capk3s/capk3s/infrastructure/internal/hostops"
 	"github.com/capk3s/capk3s/internal/backoff"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/internal/remote/sshclient"
 	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/refusal"

@@ -17,7 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
-	"github.com/capk3s/capk3s/infrastructure/internal/claim"
+	"github.com/capk3s/capk3s/internal/existinghosts/claim"
 	"github.com/capk3s/capk3s/internal/remote/sshclient"
 	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/refusal"

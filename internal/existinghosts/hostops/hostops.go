@@ -12,7 +12,7 @@ import (
 	"time"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
-	"github.com/capk3s/capk3s/infrastructure/internal/claim"
+	"github.com/capk3s/capk3s/internal/existinghosts/claim"
 	"github.com/capk3s/capk3s/internal/nodetask/hostscript"
 )
 
