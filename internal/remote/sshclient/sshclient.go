@@ -2,7 +2,6 @@
 package sshclient
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -27,23 +26,23 @@ const (
 	loginTimeout  = 30 * time.Second
 	scriptTimeout = 2 * time.Minute
 
-	// maxReceived limits all bytes from a host in one connection.
-	maxReceived = 256 << 10
+	// maxReceived limits all bytes from a host in one connection. A host also acknowledges each part of a user's upload.
+	maxReceived       = 256 << 10
+	maxReceivedByUser = 64 << 20
 )
-
-// sudoCommand runs the standard input as root, but not through sudo's own input, which the option log_input records. The root shell
-// opens the pipe of its parent instead. cat turns the input into a pipe, and the last command keeps the parent from being replaced.
-const sudoCommand = `cat | sh -c 'exec 3<&0 </dev/null; sudo -n sh /proc/$$/fd/3; exit $?'`
 
 // Target is a host with its credentials.
 type Target struct {
 	// Dial replaces the network in tests.
 	Dial DialFunc
 
-	hostPort, user, secret string
-	signer                 ssh.Signer
-	trust                  *sshauth.Trust
-	proxy                  *url.URL
+	hostPort, user string
+	signers        []ssh.Signer
+	trust          *sshauth.Trust
+	proxy          *url.URL
+
+	// keys, knownHosts and client name those parts of a login in messages.
+	keys, knownHosts, client string
 }
 
 // NewTarget returns an error unless the Secret has a private key, and can vouch for the host.
@@ -54,12 +53,15 @@ func NewTarget(host *infrav1.KThreesSSHHostSpec, secret *corev1.Secret) (*Target
 	if secret.Type != infrav1.SecretType {
 		return invalid("its type must be " + infrav1.SecretType)
 	}
-	t := &Target{user: cmp.Or(host.User, "root"), secret: secret.Name}
+	t := &Target{
+		user: cmp.Or(host.User, "root"), signers: make([]ssh.Signer, 1),
+		keys: "the key of Secret " + secret.Name, knownHosts: "known_hosts in Secret " + secret.Name, client: "the operator",
+	}
 	var err error
 	if t.hostPort, err = sshauth.HostPort(host.Address); err != nil {
 		return nil, refusal.New(infrav1.UnreachableReason, "spec.address is invalid: %v", err)
 	}
-	if t.signer, err = sshauth.ParsePrivateKey(secret.Data[infrav1.PrivateKeyKey]); err != nil {
+	if t.signers[0], err = sshauth.ParsePrivateKey(secret.Data[infrav1.PrivateKeyKey]); err != nil {
 		return invalid(infrav1.PrivateKeyKey + " " + err.Error())
 	}
 	if t.trust, err = sshauth.TrustFor(secret.Data[infrav1.KnownHostsKey], t.hostPort); err != nil {
@@ -73,11 +75,33 @@ func NewTarget(host *infrav1.KThreesSSHHostSpec, secret *corev1.Secret) (*Target
 	return t, nil
 }
 
-// Run runs a shell script, and returns its standard output. The script must report its own failures there, and exit with 0.
+// NewUserTarget returns a target for a command on the user's computer, which tries each key in turn. keys names them in messages.
+func NewUserTarget(host *infrav1.KThreesSSHHostSpec, trust *sshauth.Trust, keys string, signers ...ssh.Signer) (*Target, error) {
+	hostPort, err := sshauth.HostPort(host.Address)
+	return &Target{
+		hostPort: hostPort, user: cmp.Or(host.User, "root"), signers: signers, trust: trust,
+		keys: keys, knownHosts: "your known_hosts file", client: "this computer",
+	}, err
+}
+
+// Run opens a connection for one call of [Connection.Run].
 func (t *Target) Run(ctx context.Context, script string) (string, *refusal.Error) {
 	defer isolation.Wait(ctx)()
+	connection, refused := t.connect(ctx, maxReceived)
+	if refused != nil {
+		return "", refused
+	}
+	defer connection.Close()
+	return connection.Run(script)
+}
+
+// Connect logs in for several operations. The connection is closed when ctx ends.
+func (t *Target) Connect(ctx context.Context) (*Connection, *refusal.Error) {
+	return t.connect(ctx, maxReceivedByUser)
+}
+
+func (t *Target) connect(ctx context.Context, limit int64) (*Connection, *refusal.Error) {
 	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
 	deadline := time.AfterFunc(loginTimeout, cancel)
 	defer deadline.Stop()
 	conn, err := t.dial(ctx)
@@ -85,22 +109,23 @@ func (t *Target) Run(ctx context.Context, script string) (string, *refusal.Error
 		if ctx.Err() != nil {
 			err = errors.New("the connection timed out")
 		}
-		return "", t.unreachable(err.Error())
+		cancel()
+		return nil, t.unreachable(err.Error())
 	}
 	context.AfterFunc(ctx, func() { _ = conn.Close() })
-	connection, refused := t.login(limitedConn{Conn: conn, reader: io.LimitReader(conn, maxReceived)})
+	client, refused := t.login(limitedConn{Conn: conn, reader: io.LimitReader(conn, limit)})
 	if refused != nil {
-		return "", refused
+		cancel()
+		return nil, refused
 	}
-	deadline.Reset(scriptTimeout)
-	return t.execute(connection, script)
+	return &Connection{target: t, client: client, cancel: cancel}, nil
 }
 
 func (t *Target) login(conn net.Conn) (*ssh.Client, *refusal.Error) {
 	config := &ssh.ClientConfig{
 		Config:            algorithms(),
 		User:              t.user,
-		Auth:              []ssh.AuthMethod{ssh.PublicKeys(t.signer)},
+		Auth:              []ssh.AuthMethod{ssh.PublicKeys(t.signers...)},
 		HostKeyAlgorithms: t.trust.Algorithms(),
 		HostKeyCallback: func(_ string, _ net.Addr, key ssh.PublicKey) error {
 			if err := t.trust.Verify(key); err != nil {
@@ -122,46 +147,20 @@ func (t *Target) login(conn net.Conn) (*ssh.Client, *refusal.Error) {
 		return nil, refusal.New(infrav1.LoginFailedReason, "%s has no %s in common with the operator. Allow %s in its sshd_config",
 			t.hostPort, algorithmKind(mismatch.What), mismatch.SupportedAlgorithms[0])
 	case strings.Contains(err.Error(), "unable to authenticate"):
-		return nil, refusal.New(infrav1.LoginFailedReason, "%s refused the key of Secret %s. Add its public key to the authorized_keys of user %s. "+
+		return nil, refusal.New(infrav1.LoginFailedReason, "%s refused %s. Add its public key to the authorized_keys of user %s. "+
 			"Also check that sshd_config admits that user (PermitRootLogin, AllowUsers), and requires no second factor (AuthenticationMethods)",
-			t.hostPort, t.secret, t.user)
+			t.hostPort, t.keys, t.user)
 	}
 	return nil, t.unreachable("the SSH handshake failed or timed out")
 }
 
-func (t *Target) execute(connection *ssh.Client, script string) (string, *refusal.Error) {
-	session, err := connection.NewSession()
-	if err != nil {
-		return "", t.unreachable("the host did not open a session")
-	}
-	// The shell reads a compound command to its end before it runs any part, so a truncated script does nothing. Unlike an argument, the
-	// standard input does not appear in the process list.
-	session.Stdin = strings.NewReader("{\n" + script + "\n} </dev/null\n")
-	var stderr bytes.Buffer
-	session.Stderr = &stderr
-	command := "sh -s"
-	if t.user != "root" {
-		command = sudoCommand
-	}
-	output, err := session.Output(command)
-	if exit, found := errors.AsType[*ssh.ExitError](err); found {
-		said := cmp.Or(lastWords(stderr.String(), script), lastWords(string(output), script))
-		return "", refusal.New(infrav1.LoginFailedReason, "The shell of user %s ended with status %d on %s%s. The user needs a shell and a password "+
-			"that has not expired. Unless it is root, it also needs sudo without a password or a terminal", t.user, exit.ExitStatus(), t.hostPort, said)
-	}
-	if err != nil {
-		return "", t.unreachable("the session was interrupted, timed out or sent too much output")
-	}
-	return string(output), nil
-}
-
 func (t *Target) unreachable(cause string) *refusal.Error {
-	return refusal.New(infrav1.UnreachableReason, "Failed to connect to %s: %s. Check that the host is running, and that the operator can reach it", t.hostPort, cause)
+	return refusal.New(infrav1.UnreachableReason, "Failed to connect to %s: %s. Check that the host is running, and that %s can reach it", t.hostPort, cause, t.client)
 }
 
 func (t *Target) untrusted(cause string) *refusal.Error {
-	return refusal.New(infrav1.HostKeyRejectedReason, "Nothing was sent to %s, because %s. If you have changed the host's key, update known_hosts in Secret %s",
-		t.hostPort, cause, t.secret)
+	return refusal.New(infrav1.HostKeyRejectedReason, "Nothing was sent to %s, because %s. If you have changed the host's key, update %s",
+		t.hostPort, cause, t.knownHosts)
 }
 
 type limitedConn struct {

@@ -96,7 +96,7 @@ func TestRun_NamesTheCauseOfAFailure(t *testing.T) {
 	_, port, _ := net.SplitHostPort(server.Address)
 	for want, change := range map[string]func(*Target){
 		"too much output":       func(*Target) {},
-		"authorized_keys":       func(target *Target) { target.signer = sshserver.NewKey(t) },
+		"authorized_keys":       func(target *Target) { target.signers[0] = sshserver.NewKey(t) },
 		": loopback":            func(target *Target) { target.Dial, target.hostPort = nil, "localhost:"+port },
 		"unreachable: loopback": func(target *Target) { target.Dial, target.proxy = nil, &url.URL{Scheme: "http", Host: server.Address} },
 		"did not open a tunnel": func(target *Target) { target.proxy = &url.URL{Scheme: "socks5", Host: "proxy"} },
