@@ -4,12 +4,10 @@ import (
 	"context"
 	"errors"
 	"path"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/client-go/util/cert"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
@@ -123,7 +121,7 @@ func assemble(s *scope, node *nodeconfig.Node) (bootdata.Machine, error) {
 	if existinghost.IsKind(s.owner.infrastructure) {
 		m.ExistingHost = &bootdata.Claim{Namespace: s.owner.GetNamespace(), Name: s.owner.GetName(), UID: string(s.owner.GetUID())}
 		m.ExistingHost.Kind = s.owner.infrastructure
-		m.ExistingHost.NotBefore = validFrom(node.Certs)
+		m.ExistingHost.NotBefore = node.ValidFrom()
 	}
 	if node.Role == bootdata.RestoredServer {
 		// The bootstrap data names the etcd snapshot that this server restores before K3s starts.
@@ -145,16 +143,4 @@ func snapshotOf(config *bootstrapv1.KThreesConfig, settings k3s.Config) (string,
 			"spec.serverConfig.etcdSnapshots.s3, or specify a local file by its absolute path", snapshot)
 	}
 	return snapshot, nil
-}
-
-// validFrom returns the time from which the server CA is valid, or zero if there is none yet.
-func validFrom(set *certs.Set) time.Time {
-	if set == nil {
-		return time.Time{}
-	}
-	bundle, err := cert.ParseCertsPEM(set.ServerCABundle())
-	if err != nil {
-		return time.Time{}
-	}
-	return bundle[0].NotBefore
 }

@@ -6,6 +6,9 @@ import (
 	"fmt"
 	"net/netip"
 	"path"
+	"time"
+
+	"k8s.io/client-go/util/cert"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
@@ -120,4 +123,16 @@ func invalid(format string, args ...any) error {
 
 func missing(field, object string) error {
 	return &SpecError{Missing: object, Field: field, message: field + ": " + object + " does not exist"}
+}
+
+// ValidFrom returns the time from which the server CA is valid, or zero if there is none yet.
+func (n *Node) ValidFrom() time.Time {
+	if n.Certs == nil {
+		return time.Time{}
+	}
+	bundle, err := cert.ParseCertsPEM(n.Certs.ServerCABundle())
+	if err != nil {
+		return time.Time{}
+	}
+	return bundle[0].NotBefore
 }
