@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/capk3s/capk3s/config"
 	"github.com/capk3s/capk3s/hack/checkout"
 )
 
@@ -18,13 +19,14 @@ const (
 
 // These files are for users; clusterctl does not read them.
 const (
-	MonitoringFile    = "monitoring.yaml"
-	K0smotronRBACFile = "k0smotron-rbac.yaml"
-	Metal3RBACFile    = "metal3-rbac.yaml"
-	HostedRBACFile    = "hosted-control-plane-rbac.yaml"
-	NetworkPolicyFile = "network-policy.yaml"
-	SBOMFile          = "sbom.cdx.json"
-	ChecksumsFile     = "SHA256SUMS"
+	MonitoringFile     = "monitoring.yaml"
+	K0smotronRBACFile  = "k0smotron-rbac.yaml"
+	Metal3RBACFile     = "metal3-rbac.yaml"
+	HostedRBACFile     = "hosted-control-plane-rbac.yaml"
+	NetworkPolicyFile  = "network-policy.yaml"
+	SelfManagementFile = "self-management-policy.yaml"
+	SBOMFile           = "sbom.cdx.json"
+	ChecksumsFile      = "SHA256SUMS"
 )
 
 // Options configure a release build.
@@ -63,6 +65,7 @@ func Build(o Options) (Files, error) {
 	if files[NetworkPolicyFile], err = os.ReadFile(filepath.Join(checkout.Root(), "config", "network-policy", NetworkPolicyFile)); err != nil {
 		return nil, err
 	}
+	files[SelfManagementFile] = config.SelfManagementPolicy
 	if err := files.addTemplates(); err != nil {
 		return nil, err
 	}

@@ -45,6 +45,7 @@ func TestRelease_IsTheSameBytesEachTime(t *testing.T) {
 	}
 	for _, name := range []string{
 		BootstrapComponents, ControlPlaneComponents, InfrastructureComponents, MetadataFile, MonitoringFile, Metal3RBACFile, K0smotronRBACFile, HostedRBACFile, NetworkPolicyFile, SBOMFile,
+		SelfManagementFile,
 		pluginFile("clusterctl-k3s", here, archiveSuffix), pluginFile("clusterctl-rollout", here, archiveSuffix),
 	} {
 		assert.Contains(t, runs[0], name)
