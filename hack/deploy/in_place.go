@@ -9,21 +9,18 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/util/retry"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	runtimev1 "sigs.k8s.io/cluster-api/api/runtime/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/kustomize/kyaml/yaml"
+
+	"github.com/capk3s/capk3s/internal/existinghosts"
 )
 
-// existingHostGates are the clusterctl variables that the flavor existing-hosts and its ClusterClass need.
-var existingHostGates = []string{"EXP_K3S_IN_PLACE_UPDATES", "EXP_IN_PLACE_UPDATES", "EXP_RUNTIME_SDK", "CLUSTER_TOPOLOGY"}
-
 // enableGates sets the variables that a clusterctl configuration does not have. The environment takes precedence over them.
-func enableGates(config *yaml.RNode) error {
-	for _, name := range existingHostGates {
+func enableGates(config *yaml.RNode, gates []string) error {
+	for _, name := range gates {
 		if config.Field(name) != nil {
 			continue
 		}
@@ -45,7 +42,7 @@ func (t *target) registerHooks(ctx context.Context) (string, error) {
 	if core == nil || own == nil {
 		return "An upgrade replaces workers, because a provider lacks the gate InPlaceUpdates. See docs/worker-updates.md.", nil
 	}
-	extension := newExtension(own.Namespace, t.namespace)
+	extension := existinghosts.NewExtension(own.Namespace, t.namespace)
 	// Cluster API's webhook can be unreachable for a moment after its Deployment is available.
 	err := retry.OnError(wait.Backoff{Steps: 60, Duration: time.Second}, apierrors.IsInternalError, func() error { return t.client.Create(ctx, extension) })
 	switch {
@@ -66,21 +63,4 @@ func withGate(deployments []appsv1.Deployment, provider string) *appsv1.Deployme
 		}
 	}
 	return nil
-}
-
-// newExtension returns the ExtensionConfig of docs/worker-updates.md.
-func newExtension(providerNamespace, clusterNamespace string) *runtimev1.ExtensionConfig {
-	const service = "capi-k3s-control-plane-webhook-service"
-	return &runtimev1.ExtensionConfig{
-		ObjectMeta: metav1.ObjectMeta{
-			Name:        "k3s-in-place-updates",
-			Annotations: map[string]string{runtimev1.InjectCAFromSecretAnnotation: providerNamespace + "/" + service + "-cert"},
-		},
-		Spec: runtimev1.ExtensionConfigSpec{
-			ClientConfig: runtimev1.ClientConfig{Service: runtimev1.ServiceReference{Namespace: providerNamespace, Name: service, Port: new(int32(443))}},
-			NamespaceSelector: &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{
-				{Key: "kubernetes.io/metadata.name", Operator: metav1.LabelSelectorOpIn, Values: []string{clusterNamespace}},
-			}},
-		},
-	}
 }

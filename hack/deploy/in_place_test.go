@@ -18,11 +18,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	kyaml "sigs.k8s.io/kustomize/kyaml/yaml"
 	"sigs.k8s.io/yaml"
+
+	"github.com/capk3s/capk3s/internal/existinghosts"
 )
 
 func TestEnableGates_KeepsTheUsersValues(t *testing.T) {
 	config := kyaml.MustParse("CLUSTER_TOPOLOGY: \"false\"\n")
-	require.NoError(t, enableGates(config))
+	require.NoError(t, enableGates(config, existinghosts.Gates))
 	assert.YAMLEq(t, `{CLUSTER_TOPOLOGY: "false", EXP_K3S_IN_PLACE_UPDATES: "true", EXP_IN_PLACE_UPDATES: "true", EXP_RUNTIME_SDK: "true"}`, config.MustString())
 }
 

@@ -1,4 +1,5 @@
-// Command deploy installs the checkout into the cluster of the current kubeconfig. Run it with "make deploy".
+// Command deploy installs the checkout into the cluster of the current kubeconfig. Run it with "make deploy". For "make up", it
+// only builds the files with which the plugin installs the checkout.
 package main
 
 import (
@@ -13,6 +14,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/capk3s/capk3s/hack/release"
+	"github.com/capk3s/capk3s/internal/existinghosts"
 )
 
 // version precedes the next release, so that clusterctl later offers that release as an upgrade.
@@ -47,8 +49,15 @@ func main() {
 	pflag.StringVar(&o.clusterAPI, "cluster-api", "", "The version of Cluster API to install.")
 	pflag.StringSliceVar(&o.infrastructure, "infrastructure", nil, "The infrastructure providers to install.")
 	pflag.BoolVar(&o.replace, "replace", false, "Replace released K3s providers.")
+	platforms := pflag.StringSlice("up", nil, "Only build what clusterctl k3s up needs, for these platforms of the hosts.")
 	pflag.Parse()
-	if err := deploy(context.Background(), o); err != nil {
+	var err error
+	if len(*platforms) > 0 {
+		err = buildForUp(o.directory, *platforms)
+	} else {
+		err = deploy(context.Background(), o)
+	}
+	if err != nil {
 		fmt.Fprintln(os.Stderr, "deploy:", err)
 		os.Exit(1)
 	}
@@ -71,7 +80,11 @@ func deploy(ctx context.Context, o options) error {
 		return fmt.Errorf("building clusterctl and the plugins: %w", err)
 	}
 	existingHosts := slices.Contains(cluster.infrastructure(o), "k3s")
-	if err := writeRepository(o, digest, existingHosts); err != nil {
+	var gates []string
+	if existingHosts {
+		gates = existinghosts.Gates
+	}
+	if err := writeRepository(o, digest, gates); err != nil {
 		return fmt.Errorf("writing the provider repository: %w", err)
 	}
 	for _, step := range steps {

@@ -40,7 +40,8 @@ func (o options) template(flavor string) string {
 }
 
 // writeRepository writes the release's files in the layout of clusterctl's local repositories, and a configuration that names them.
-func writeRepository(o options, digest string, existingHosts bool) error {
+// suffix follows the version in the image's name, and gates lists the variables to enable.
+func writeRepository(o options, suffix string, gates []string) error {
 	files, err := release.Build(release.Options{Version: version, Image: o.image, SkipSBOMs: true})
 	if err != nil {
 		return err
@@ -48,7 +49,7 @@ func writeRepository(o options, digest string, existingHosts bool) error {
 	delete(files, release.ChecksumsFile)
 	tagged := o.image + ":" + version
 	for name, content := range files {
-		files[name] = bytes.ReplaceAll(content, []byte(tagged), []byte(tagged+digest))
+		files[name] = bytes.ReplaceAll(content, []byte(tagged), []byte(tagged+suffix))
 	}
 	for _, provider := range ownProviders {
 		if err := files.WriteTo(o.repository(provider.label())); err != nil {
@@ -62,10 +63,8 @@ func writeRepository(o options, digest string, existingHosts bool) error {
 	if err := addOwnProviders(config, o); err != nil {
 		return fmt.Errorf("adding the providers to your clusterctl.yaml: %w", err)
 	}
-	if existingHosts {
-		if err := enableGates(config); err != nil {
-			return fmt.Errorf("adding the feature gates to your clusterctl.yaml: %w", err)
-		}
+	if err := enableGates(config, gates); err != nil {
+		return fmt.Errorf("adding the feature gates to your clusterctl.yaml: %w", err)
 	}
 	// The user's variables can be cloud credentials.
 	return os.WriteFile(o.configFile(), []byte(config.MustString()), 0o600)

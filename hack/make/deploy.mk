@@ -16,3 +16,10 @@ deploy: ## Install the checkout into the cluster of the current kubeconfig (INFR
 deploy-binaries:
 	@go build -o '$(DEPLOY_DIR)/bin/' ./pkg/plugin/cmd/...
 	@go -C $(BINARIES)/capi build -o '$(DEPLOY_DIR)/bin/' -ldflags '$(CAPI_LDFLAGS)' sigs.k8s.io/cluster-api/cmd/clusterctl
+
+# ARGS are the arguments of "clusterctl k3s up". Without them, the target only builds.
+.PHONY: up
+up: deploy-binaries ## Create a cluster that manages itself on your hosts (ARGS='lab --servers HOST', PLATFORMS=)
+	@go run ./hack/deploy --out='$(DEPLOY_DIR)' --up=$(PLATFORMS)
+	@echo "To use this build, run: export PATH='$(DEPLOY_DIR)/bin'"':"$$PATH"'
+	$(if $(ARGS),@'$(DEPLOY_DIR)/bin/clusterctl-k3s' up $(ARGS))
