@@ -69,10 +69,10 @@ linters:
             - pkg: github.com/capk3s/capk3s/controlplane/internal/machines
             - pkg: github.com/capk3s/capk3s/controlplane/internal/snapshots
             - pkg: sigs.k8s.io/cluster-api/util/collections
-        # The plugin's commands do not import each other.
+        # The plugin's commands do not import each other. Only "up" is composed of other commands.
         plugin-commands:
           list-mode: lax
-          files: ["${base-path}/pkg/plugin/internal/**"]
+          files: ["${base-path}/pkg/plugin/internal/**", "!${base-path}/pkg/plugin/internal/up/**"]
           allow:
             - github.com/capk3s/capk3s/pkg/plugin/internal/cli
             - github.com/capk3s/capk3s/pkg/plugin/internal/output

@@ -3,7 +3,7 @@
 // "clusterctl rollout" restarts, pauses, resumes and waits for the rollouts of control planes and MachineDeployments. "clusterctl k3s" has
 // the same commands. It also upgrades clusters, validates manifests, predicts what a change would replace, shows a cluster's servers and
 // Secrets, lists, saves and restores snapshots, backs up a cluster's objects, rotates its certificate authorities, verifies and rotates
-// its tokens, and plans the move from cluster-api-k3s.
+// its tokens, plans the move from cluster-api-k3s, and creates, recovers and removes clusters that manage themselves.
 //
 // The plugins use the user's credentials for the management cluster. They read Secrets but never print their values.
 package plugin
@@ -31,6 +31,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/plugin/internal/takeover"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/tokens"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/up"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/upgrade"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/validate"
 )
@@ -96,6 +97,7 @@ func k3sGroup(c *cli.Env, rollout *cobra.Command) *cobra.Command {
 		rollout, upgrade.Command(c), diff.Command(c), validate.Command(c), status.Command(c), snapshots.Command(c), restore.Command(c), backup.Command(c),
 		cli.Group("certificates", "Rotate the certificate authorities", certificates.RotateCommand(c)),
 		cli.Group("token", "Verify or rotate the join tokens", tokens.VerifyCommand(c), tokens.RotateCommand(c)),
+		up.Command(c, pluginVersion()), up.DownCommand(c),
 		cli.Group("hosts", "Describe existing hosts", hosts.GenerateCommand(c)),
 		cli.Group("takeover", "Plan the migration from cluster-api-k3s to this operator", takeover.PlanCommand(c)), versionCommand(c))
 	cmd.Long = `Manage K3s control planes through the management cluster.

@@ -47,13 +47,19 @@ type Server struct {
 // Start runs a server that accepts one user key, until the test ends.
 func Start(t testing.TB, user ssh.PublicKey, handle Handler, hostKeys ...ssh.Signer) *Server {
 	t.Helper()
+	return StartWith(t, func(key ssh.PublicKey) bool { return bytes.Equal(key.Marshal(), user.Marshal()) }, handle, hostKeys...)
+}
+
+// StartWith is like [Start], for any keys that a function accepts.
+func StartWith(t testing.TB, authorized func(ssh.PublicKey) bool, handle Handler, hostKeys ...ssh.Signer) *Server {
+	t.Helper()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	t.Cleanup(func() { _ = listener.Close() })
 	s := &Server{Address: listener.Addr().String()}
 	config := &ssh.ServerConfig{PublicKeyCallback: func(_ ssh.ConnMetadata, key ssh.PublicKey) (*ssh.Permissions, error) {
 		s.Logins.Add(1)
-		if !bytes.Equal(key.Marshal(), user.Marshal()) {
+		if !authorized(key) {
 			return nil, errors.New("the key is not authorized")
 		}
 		return nil, nil

@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"os"
 	"slices"
 	"strings"
 
@@ -21,6 +20,7 @@ import (
 	"github.com/capk3s/capk3s/internal/input"
 	"github.com/capk3s/capk3s/internal/input/backupfile"
 	"github.com/capk3s/capk3s/pkg/certs"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 	"github.com/capk3s/capk3s/pkg/token"
 )
@@ -145,17 +145,15 @@ func backUp(ctx context.Context, s *target.Scope, file string, key *backupKey) (
 	if err := checkBackupComplete(ctx, s, objects); err != nil {
 		return nil, err
 	}
-	list := &unstructured.UnstructuredList{Object: map[string]any{"apiVersion": "v1", "kind": "List"}, Items: objects}
-	content, err := list.MarshalJSON()
-	if err != nil {
-		return nil, fmt.Errorf("encoding the objects of Cluster %s: %w", s.Cluster.Name, err)
-	}
-	encrypted, err := key.encrypt(ctx, content)
+	encrypted, err := key.encrypt(ctx, objects)
 	if err != nil {
 		return nil, err
 	}
-	if err := createFile(file, encrypted); err != nil {
-		return nil, err
+	switch err := output.CreateFile(file, encrypted); {
+	case errors.Is(err, fs.ErrExist):
+		return nil, fmt.Errorf("%s already exists and was not overwritten: choose a different file with --file", file)
+	case err != nil:
+		return nil, fmt.Errorf("creating the backup: %w", err)
 	}
 	result := newBackup(file, objects)
 	result.Note = missingDataNote(s.Fields())
@@ -174,23 +172,6 @@ func backUp(ctx context.Context, s *target.Scope, file string, key *backupKey) (
 func keySecrets(cluster string) []string {
 	names := append([]string{token.SecretName(cluster)}, certs.SecretNames(cluster)...)
 	return slices.DeleteFunc(names, func(name string) bool { return name == certs.KubeconfigSecretName(cluster) })
-}
-
-// createFile writes a new file that only the current user can read. It fails if the file exists.
-func createFile(name string, content []byte) error {
-	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
-	if errors.Is(err, fs.ErrExist) {
-		return fmt.Errorf("%s already exists and was not overwritten: choose a different file with --file", name)
-	}
-	if err != nil {
-		return fmt.Errorf("creating the backup: %w", err)
-	}
-	_, err = file.Write(content)
-	if err := errors.Join(err, file.Close()); err != nil {
-		_ = os.Remove(name) // A partial backup cannot be restored.
-		return fmt.Errorf("writing the backup: %w", err)
-	}
-	return nil
 }
 
 func newBackup(file string, objects []unstructured.Unstructured) *backup {

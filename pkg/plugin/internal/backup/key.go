@@ -2,6 +2,7 @@ package backup
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,6 +12,7 @@ import (
 	"filippo.io/age"
 	"github.com/spf13/pflag"
 	"golang.org/x/term"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
 
@@ -24,10 +26,16 @@ type backupKey struct {
 	recipients, recipientFiles []string
 	identity, passphraseFile   string
 
+	// keyFlags names the command's flags for age keys, if they differ from those of "backup".
+	keyFlags string
+
 	// These fields hold the parsed keys and the contents of the passphrase file. They are set by load.
 	public           []age.Recipient
 	private          []age.Identity
 	passphraseSource []byte
+
+	// typed is the passphrase from the terminal, which one command prompts for only once.
+	typed []byte
 }
 
 func (k *backupKey) addFlags(flags *pflag.FlagSet) {
@@ -104,7 +112,12 @@ func (k *backupKey) unusedForBackup() []string {
 	return warnings
 }
 
-func (k *backupKey) encrypt(ctx context.Context, content []byte) ([]byte, error) {
+func (k *backupKey) encrypt(ctx context.Context, objects []unstructured.Unstructured) ([]byte, error) {
+	list := &unstructured.UnstructuredList{Object: map[string]any{"apiVersion": "v1", "kind": "List"}, Items: objects}
+	content, err := list.MarshalJSON()
+	if err != nil {
+		return nil, fmt.Errorf("encoding the objects: %w", err)
+	}
 	recipients := k.public
 	if len(recipients) == 0 {
 		source, err := k.passphrase(ctx, "Passphrase for the backup: ", "Repeat the passphrase: ")
@@ -178,10 +191,14 @@ func (k *backupKey) passphrase(ctx context.Context, prompts ...string) ([]byte, 
 	if k.passphraseFile != "" {
 		return k.passphraseSource, nil
 	}
+	if k.typed != nil {
+		return k.typed, nil
+	}
 	terminal := int(os.Stdin.Fd())
 	state, err := term.GetState(terminal)
 	if err != nil {
-		return nil, errors.New("cannot prompt for the passphrase without a terminal: use --passphrase-file, or a key pair with --recipient and --identity")
+		return nil, errors.New("cannot prompt for the passphrase without a terminal: use --passphrase-file, or " +
+			cmp.Or(k.keyFlags, "a key pair with --recipient and --identity"))
 	}
 	var first string
 	for i, prompt := range prompts {
@@ -205,5 +222,6 @@ func (k *backupKey) passphrase(ctx context.Context, prompts ...string) ([]byte, 
 		}
 		first = answer
 	}
-	return []byte(first), nil
+	k.typed = []byte(first)
+	return k.typed, nil
 }

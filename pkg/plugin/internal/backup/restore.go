@@ -22,7 +22,6 @@ import (
 	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/input/backupfile"
 	"github.com/capk3s/capk3s/internal/input/manifest"
 	"github.com/capk3s/capk3s/internal/token/tokentext"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
@@ -30,25 +29,20 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
+// objectSource is the content of a backup. Each call visits new copies of the objects.
+type objectSource interface {
+	Each(visit func(*unstructured.Unstructured) error) error
+}
+
 // restoreBackup creates the objects of a backup that do not exist yet. It is safe to repeat after a partial restore.
-func restoreBackup(ctx context.Context, c *cli.Env, file string, source *backupfile.File, confirm func(warning string) error) (*backup, error) {
+func restoreBackup(ctx context.Context, c *cli.Env, file string, source objectSource, confirm func(warning string) error) (*backup, error) {
 	index, err := indexOf(source)
 	if err != nil {
 		return nil, err
 	}
-	b := newBackup(file, index)
-	switch {
-	case b.Cluster == "":
-		return nil, fmt.Errorf("%s is not a cluster backup: it contains no Cluster", file)
-	case c.Access.Namespace != "" && c.Access.Namespace != b.Namespace:
-		return nil, fmt.Errorf("%s contains Cluster %s of namespace %s and cannot be restored into a different namespace: remove -n", file, b.Cluster, b.Namespace)
-	}
-	for i := range index {
-		// Reject objects in other namespaces. An attacker with write access to the backup storage could have added them.
-		if object := &index[i]; object.GetNamespace() != b.Namespace {
-			return nil, fmt.Errorf("nothing was restored: %s is outside namespace %s of Cluster %s. This plugin never writes such a backup, so the file may have been tampered with",
-				nameOf(object), b.Namespace, b.Cluster)
-		}
+	b, err := checkIndex(file, index, c.Access.Namespace)
+	if err != nil {
+		return nil, err
 	}
 	m, err := c.Access.Connect()
 	if err != nil {
@@ -65,8 +59,27 @@ func restoreBackup(ctx context.Context, c *cli.Env, file string, source *backupf
 	return b, nil
 }
 
+// checkIndex returns an error unless the objects are one cluster's. namespace is empty if the user has not named one.
+func checkIndex(file string, index []unstructured.Unstructured, namespace string) (*backup, error) {
+	b := newBackup(file, index)
+	switch {
+	case b.Cluster == "":
+		return nil, fmt.Errorf("%s is not a cluster backup: it contains no Cluster", file)
+	case namespace != "" && namespace != b.Namespace:
+		return nil, fmt.Errorf("%s contains Cluster %s of namespace %s and cannot be restored into a different namespace: remove -n", file, b.Cluster, b.Namespace)
+	}
+	for i := range index {
+		// Reject objects in other namespaces. An attacker with write access to the backup storage could have added them.
+		if object := &index[i]; object.GetNamespace() != b.Namespace {
+			return nil, fmt.Errorf("nothing was restored: %s is outside namespace %s of Cluster %s. This plugin never writes such a backup, so the file may have been tampered with",
+				nameOf(object), b.Namespace, b.Cluster)
+		}
+	}
+	return b, nil
+}
+
 // indexOf reads the whole backup, which verifies its integrity, and returns the kind, namespace and name of each object.
-func indexOf(source *backupfile.File) ([]unstructured.Unstructured, error) {
+func indexOf(source objectSource) ([]unstructured.Unstructured, error) {
 	var index []unstructured.Unstructured
 	err := source.Each(func(object *unstructured.Unstructured) error {
 		entry := unstructured.Unstructured{}
@@ -80,7 +93,7 @@ func indexOf(source *backupfile.File) ([]unstructured.Unstructured, error) {
 }
 
 // restore prompts for confirmation, and then creates the objects in the backup that are missing from the management cluster.
-func (b *backup) restore(ctx context.Context, m *target.Management, source *backupfile.File, confirm func(warning string) error) error {
+func (b *backup) restore(ctx context.Context, m *target.Management, source objectSource, confirm func(warning string) error) error {
 	tokens := &savedTokens{}
 	if err := source.Each(func(object *unstructured.Unstructured) error { return tokens.read(b.Cluster, object) }); err != nil {
 		return err
@@ -128,7 +141,7 @@ func (b *backup) restore(ctx context.Context, m *target.Management, source *back
 
 // compare checks the backup against the management cluster, and records the objects that already exist in b.Existing. It returns
 // an error if restoring would be unsafe, for example because an existing token or CA Secret differs from the backup.
-func (b *backup) compare(ctx context.Context, m *target.Management, source *backupfile.File, tokens *savedTokens) error {
+func (b *backup) compare(ctx context.Context, m *target.Management, source objectSource, tokens *savedTokens) error {
 	b.Existing = nil
 	// Check the tokens first. The comparison of each Secret would also reject most outdated backups, but could not name the cause.
 	if err := b.checkNotOutdated(ctx, m, tokens); err != nil {

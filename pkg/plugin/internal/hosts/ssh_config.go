@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/capk3s/capk3s/internal/remote/sshauth"
@@ -21,7 +22,7 @@ type destination struct{ user, host, port string }
 // login is the way in which ssh would reach a destination.
 type login struct {
 	user, hostName, port, keyAlias string
-	knownHostsFiles                []string
+	knownHostsFiles, keyFiles      []string
 
 	// usesJump is true with ProxyJump or ProxyCommand.
 	usesJump bool
@@ -89,7 +90,7 @@ func (c *sshConfig) resolve(ctx context.Context, d destination) (login, error) {
 		return l, nil
 	}
 	l, err := c.run(ctx, d)
-	dependsOnName := l.hostName != name || l.keyAlias != "" || strings.Contains(strings.Join(l.knownHostsFiles, " "), name)
+	dependsOnName := l.hostName != name || l.keyAlias != "" || strings.Contains(strings.Join(slices.Concat(l.knownHostsFiles, l.keyFiles), " "), name)
 	if err == nil && shareable && !dependsOnName {
 		c.shared[key] = l
 	}
@@ -123,6 +124,8 @@ func (c *sshConfig) run(ctx context.Context, d destination) (l login, _ error) {
 			l.keyAlias = strings.ToLower(value)
 		case "userknownhostsfile", "globalknownhostsfile":
 			l.knownHostsFiles = append(l.knownHostsFiles, strings.Fields(value)...)
+		case "identityfile":
+			l.keyFiles = append(l.keyFiles, value)
 		case "proxyjump", "proxycommand":
 			l.usesJump = true
 		}

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	admissionv1 "k8s.io/api/admissionregistration/v1"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -207,6 +208,7 @@ func scheme() *runtime.Scheme {
 	s := runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{
 		corev1.AddToScheme, appsv1.AddToScheme, clusterv1.AddToScheme, runtimev1.AddToScheme, controlplanev1.AddToScheme, infrav1.AddToScheme,
+		admissionv1.AddToScheme,
 	} {
 		if err := add(s); err != nil {
 			panic(err) // Registration can fail only through a programming error.

@@ -43,6 +43,19 @@ type finding struct {
 	Message   string   `json:"message"`
 }
 
+// String returns the finding as one line.
+func (f finding) String() string {
+	parts := []string{f.File, string(f.Severity)}
+	if f.Kind != "" {
+		parts = []string{fmt.Sprintf("%s:%d", f.File, f.Line), string(f.Severity), f.Kind + " " + path.Join(f.Namespace, f.Name)}
+	}
+	if !strings.HasPrefix(f.Message, f.Field) {
+		parts = append(parts, f.Field)
+	}
+	// Names in a manifest must not add lines or terminal commands to the output.
+	return strings.Join(strings.FieldsFunc(strings.Join(append(parts, f.Message), ": "), unicode.IsControl), " ")
+}
+
 func (r *result) add(f finding) {
 	if r.Valid = r.Valid && f.Severity != invalid; !slices.Contains(r.Findings, f) {
 		r.Findings = append(r.Findings, f)
@@ -54,15 +67,7 @@ func (r *result) Text(w io.Writer) error {
 	count := map[severity]int{}
 	for _, f := range r.Findings {
 		count[f.Severity]++
-		parts := []string{f.File, string(f.Severity)}
-		if f.Kind != "" {
-			parts = []string{fmt.Sprintf("%s:%d", f.File, f.Line), string(f.Severity), f.Kind + " " + path.Join(f.Namespace, f.Name)}
-		}
-		if !strings.HasPrefix(f.Message, f.Field) {
-			parts = append(parts, f.Field)
-		}
-		// Names in a manifest must not add lines or terminal commands to the output.
-		fmt.Fprintln(w, strings.Join(strings.FieldsFunc(strings.Join(append(parts, f.Message), ": "), unicode.IsControl), " "))
+		fmt.Fprintln(w, f)
 	}
 	if r.OtherFiles > 0 {
 		fmt.Fprintf(w, "Skipped files that are not Kubernetes objects: %d\n", r.OtherFiles)

@@ -2,7 +2,10 @@
 package validate
 
 import (
+	"context"
 	"errors"
+	"fmt"
+	"io"
 
 	"github.com/spf13/cobra"
 
@@ -61,4 +64,21 @@ The exit code is 0 if there is no error, 1 if there is one, and 2 if the input i
 	}
 	files.AddFlags(cmd)
 	return cmd
+}
+
+// Check writes the errors and warnings of manifests to w, and fails if there is an error.
+func Check(ctx context.Context, manifests *manifest.Set, w io.Writer) error {
+	result, err := validate(ctx, manifests)
+	if err != nil {
+		return err
+	}
+	for _, f := range result.Findings {
+		if f.Severity != skipped {
+			fmt.Fprintln(w, f)
+		}
+	}
+	if !result.Valid {
+		return errors.New("the manifest is invalid: correct the errors above")
+	}
+	return nil
 }

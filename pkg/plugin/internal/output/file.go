@@ -1,0 +1,37 @@
+package output
+
+import (
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+)
+
+// CreateFile writes a new file that only the current user can read. If the file exists, the error is [fs.ErrExist]. The file gets its
+// name only when it is complete and on the disk, so an interruption leaves no partial file of that name.
+func CreateFile(name string, content []byte) error {
+	if _, err := os.Lstat(name); err == nil {
+		return &fs.PathError{Op: "create", Path: name, Err: fs.ErrExist}
+	}
+	file, err := os.CreateTemp(filepath.Dir(name), ".incomplete-")
+	if err != nil {
+		return err
+	}
+	defer os.Remove(file.Name())
+	_, err = file.Write(content)
+	if err := errors.Join(err, file.Sync(), file.Close()); err != nil {
+		return err
+	}
+	// Unlike a rename, a link never replaces a file. Some file systems have no links.
+	if err = os.Link(file.Name(), name); err != nil && !errors.Is(err, fs.ErrExist) {
+		err = os.Rename(file.Name(), name)
+	}
+	if err != nil {
+		return err
+	}
+	if directory, err := os.Open(filepath.Dir(name)); err == nil {
+		defer directory.Close()
+		_ = directory.Sync() // Not every system can sync a directory.
+	}
+	return nil
+}

@@ -1,0 +1,161 @@
+package up
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/client-go/util/cert"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/pkg/certs"
+	"github.com/capk3s/capk3s/pkg/initialization"
+)
+
+// blueprint is the objects of a cluster on existing hosts. Its other fields are copies, which [blueprint.reload] refreshes.
+type blueprint struct {
+	objects
+
+	// file is the backup that has the objects. It is empty for a manifest.
+	file string
+
+	cluster      *clusterv1.Cluster
+	controlPlane *controlplanev1.KThreesControlPlane
+
+	// record is nil for a manifest.
+	record *initialization.Record
+
+	serverTemplate *infrav1.KThreesSSHMachineTemplate
+
+	// workers is the MachineDeployment that uses new worker hosts. It is nil if there is none, or if that is ambiguous.
+	workers    *clusterv1.MachineDeployment
+	workerPool string
+
+	hosts       []*infrav1.KThreesSSHHost
+	machines    []*clusterv1.Machine
+	sshMachines []*infrav1.KThreesSSHMachine
+	secrets     []*corev1.Secret
+}
+
+func newBlueprint(o objects, name string) (*blueprint, error) {
+	b := &blueprint{objects: o}
+	if err := b.reload(); err != nil {
+		return nil, err
+	}
+	if b.cluster.Name != name {
+		return nil, fmt.Errorf("it has the Cluster %s, not %s", b.cluster.Name, name)
+	}
+	return b, nil
+}
+
+func (b *blueprint) reload() error {
+	var errs [8]error
+	var clusters []*clusterv1.Cluster
+	var controlPlanes []*controlplanev1.KThreesControlPlane
+	var templates []*infrav1.KThreesSSHMachineTemplate
+	var deployments []*clusterv1.MachineDeployment
+	clusters, errs[0] = decodeAll[clusterv1.Cluster](b.objects)
+	controlPlanes, errs[1] = decodeAll[controlplanev1.KThreesControlPlane](b.objects)
+	templates, errs[2] = decodeAll[infrav1.KThreesSSHMachineTemplate](b.objects)
+	deployments, errs[3] = decodeAll[clusterv1.MachineDeployment](b.objects)
+	b.hosts, errs[4] = decodeAll[infrav1.KThreesSSHHost](b.objects)
+	b.machines, errs[5] = decodeAll[clusterv1.Machine](b.objects)
+	b.sshMachines, errs[6] = decodeAll[infrav1.KThreesSSHMachine](b.objects)
+	b.secrets, errs[7] = decodeAll[corev1.Secret](b.objects)
+	if err := cmp.Or(errs[:]...); err != nil {
+		return err
+	}
+	if len(clusters) != 1 {
+		return errors.New("it must have exactly one Cluster")
+	}
+	b.cluster = clusters[0]
+	b.controlPlane = named(controlPlanes, b.cluster.Spec.ControlPlaneRef.Name)
+	switch {
+	case b.cluster.Spec.Topology.IsDefined():
+		return errors.New("the Cluster uses a ClusterClass, which this command does not support")
+	case b.controlPlane == nil:
+		return errors.New("it lacks the Cluster's KThreesControlPlane")
+	case !b.cluster.Spec.ControlPlaneEndpoint.IsValid():
+		return errors.New("the Cluster has no spec.controlPlaneEndpoint")
+	}
+	// The code that generates keys needs an owner with a UID. No object keeps that reference.
+	b.controlPlane.UID = "unsaved"
+	if b.serverTemplate = named(templates, b.controlPlane.Spec.MachineTemplate.Spec.InfrastructureRef.Name); b.serverTemplate == nil {
+		return errors.New("it lacks a KThreesSSHMachineTemplate for the servers")
+	}
+	b.findWorkers(deployments, templates)
+	var err error
+	b.record, err = initialization.RecordOf(b.controlPlane)
+	return err
+}
+
+// findWorkers selects the only MachineDeployment, or else the one that has the flavor's name.
+func (b *blueprint) findWorkers(deployments []*clusterv1.MachineDeployment, templates []*infrav1.KThreesSSHMachineTemplate) {
+	b.workers = nil
+	candidate := named(deployments, b.cluster.Name+"-md-0")
+	if len(deployments) == 1 {
+		candidate = deployments[0]
+	}
+	if candidate == nil {
+		return
+	}
+	if template := named(templates, candidate.Spec.Template.Spec.InfrastructureRef.Name); template != nil {
+		b.workers = candidate
+		b.workerPool = template.Spec.Template.Spec.Pool
+	}
+}
+
+func (b *blueprint) serverPool() string { return b.serverTemplate.Spec.Template.Spec.Pool }
+
+// unfinished reports whether "up" has written the backup for a first server that it had yet to start. The operator records the UID as
+// soon as it has seen the cluster.
+func (b *blueprint) unfinished() bool {
+	return b.record != nil && b.record.Served && b.record.ClusterUID == ""
+}
+
+// snapshot returns the snapshot that the first server of an unfinished backup restores, or "".
+func (b *blueprint) snapshot() string {
+	if !b.unfinished() || !b.record.Restores() {
+		return ""
+	}
+	return b.record.Restore.Snapshot
+}
+
+// machineWith returns the machine that has a claim, or nil.
+func (b *blueprint) machineWith(claim string) *infrav1.KThreesSSHMachine {
+	for _, machine := range b.sshMachines {
+		if claim != "" && machine.Spec.ProviderID == claim {
+			return machine
+		}
+	}
+	return nil
+}
+
+// sharesRoot reports whether a bundle has the root of the cluster's server CA, which a CA rotation keeps.
+func (b *blueprint) sharesRoot(bundle []byte) bool {
+	secret := named(b.secrets, certs.ServerCA.SecretName(b.cluster.Name))
+	if secret == nil {
+		return false
+	}
+	own, ownErr := cert.ParseCertsPEM(secret.Data[corev1.TLSCertKey])
+	other, otherErr := cert.ParseCertsPEM(bundle)
+	return ownErr == nil && otherErr == nil && slices.ContainsFunc(other, own[len(own)-1].Equal)
+}
+
+// data returns a value of a Secret, or nil.
+func (b *blueprint) data(secret, key string) []byte {
+	if found := named(b.secrets, secret); found != nil {
+		return bytes.Clone(found.Data[key])
+	}
+	return nil
+}
+
+func (b *blueprint) serverSpec() *bootstrapv1.KThreesConfigSpec {
+	return &b.controlPlane.Spec.KThreesConfigSpec
+}

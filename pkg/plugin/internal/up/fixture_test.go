@@ -1,0 +1,298 @@
+package up
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"io"
+	"net"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"syscall"
+	"testing"
+	"time"
+
+	"filippo.io/age"
+	"github.com/go-logr/logr"
+	"github.com/spf13/cobra"
+	"github.com/stretchr/testify/require"
+	"golang.org/x/crypto/ssh"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/log"
+
+	"github.com/capk3s/capk3s/config"
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/existinghosts"
+	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
+	"github.com/capk3s/capk3s/test/envtest"
+	"github.com/capk3s/capk3s/test/sshserver"
+	"github.com/capk3s/capk3s/test/taskhost"
+)
+
+var env *envtest.Env
+
+func TestMain(m *testing.M) {
+	log.SetLogger(logr.Discard())
+	cli.PollInterval = 20 * time.Millisecond
+	os.Unsetenv("SSH_AUTH_SOCK")
+	envtest.Main(m, &env)
+}
+
+const (
+	claimFile      = "/var/lib/cluster-api-k3s/machine"
+	authorizedKeys = "/var/home/.ssh/authorized_keys"
+	serverCAFile   = taskhost.DataDir + "/server/tls/server-ca.crt"
+	uninstall      = `rm -rf /etc/systemd/system/k3s.service /etc/rancher/k3s "$K3S_DATA_DIR" "$0"`
+	installScript  = "echo installed >>/test/starts; touch /etc/systemd/system/k3s.service; echo '" + uninstall + "' >/test/bin/k3s-uninstall.sh"
+)
+
+// site has a user's computer, and the hosts pi1 and so on, which run the real scripts in a sandbox. A namespace of the test's API server
+// stands for the cluster. The groups up-one and up-three of "make test-real" use a real K3s and the real providers instead.
+type site struct {
+	t                    *testing.T
+	directory, namespace string
+	userKey              sshserver.Key
+	hosts                []*taskhost.Host
+	routes               sync.Map
+
+	// running is whether a server responds at the endpoint, once a host is bootstrapped.
+	running atomic.Bool
+}
+
+func newSite(t *testing.T, hosts int) *site {
+	t.Helper()
+	s := &site{t: t, directory: t.TempDir(), namespace: env.Namespace(t), userKey: sshserver.NewKey(t)}
+	s.running.Store(true)
+	identity, err := age.GenerateX25519Identity()
+	require.NoError(t, err)
+	hostKey, sshConfig := sshserver.NewKey(t), ""
+	for n := 1; n <= hosts; n++ {
+		s.addHost(n, hostKey)
+		sshConfig += fmt.Sprintf("Host pi%d\nHostName 192.0.2.1%[1]d\n", n)
+	}
+	install := "  kthreesConfigSpec:\n    install: {scriptPath: /test/install.sh, environment: {INSTALL_K3S_BIN_DIR: /test/bin}}\n"
+	set, err := render(bytes.Replace(config.ExistingHosts, []byte("  kthreesConfigSpec:\n"), []byte(install), 1), map[string]string{
+		"CLUSTER_NAME": "lab", "CONTROL_PLANE_ENDPOINT_IP": "192.0.2.10", "KUBERNETES_VERSION": defaultVersion,
+	})
+	require.NoError(t, err)
+	flavor, err := decodeSet(set)
+	require.NoError(t, err)
+	var manifest strings.Builder
+	require.NoError(t, flavor.print(&manifest))
+	for name, content := range map[string]string{
+		".ssh/id_ed25519": s.userKey.PEM, ".ssh/known_hosts": "* " + hostKey.Line, ".ssh/config": sshConfig, "key.txt": identity.String(),
+		"lab.yaml": manifest.String(), "admin.conf": string(env.KubeConfig),
+		"build/" + existinghosts.BuildTag: "v0.9.0-dev-1\n", "build/" + existinghosts.BuildArchive("arm64"): "the image",
+	} {
+		s.write(name, content)
+	}
+	return s
+}
+
+func (s *site) path(name string) string { return filepath.Join(s.directory, name) }
+
+func (s *site) write(name, content string) {
+	require.NoError(s.t, os.MkdirAll(filepath.Dir(s.path(name)), 0o700))
+	require.NoError(s.t, os.WriteFile(s.path(name), []byte(content), 0o600))
+}
+
+func (s *site) addHost(n int, hostKey sshserver.Key) {
+	h := taskhost.NewUnused(s.t)
+	h.Mounts = []string{"--unshare-net", "--setenv", "HOME", "/var/home"}
+	// The sandbox cannot run systemd-run, and its jobs end with their session, which must therefore wait for them.
+	h.Remove("/run/systemd")
+	for name, script := range map[string]string{
+		"rc-service": "", "curl": "exit 7", "timeout": `shift; exec "$@"`, "systemctl": `echo "$*" >>/test/systemctl`,
+		"uname": fmt.Sprintf("if [ $1 = -m ]; then echo aarch64; else echo pi%d; fi", n),
+	} {
+		h.Write("/test/bin/"+name, "#!/bin/sh\n"+script+"\n")
+		require.NoError(s.t, os.Chmod(h.Path("/test/bin/"+name), 0o755))
+	}
+	h.Write("/test/install.sh", installScript)
+	h.Write("/test/systemctl", "")
+	h.Write(authorizedKeys, s.userKey.Line)
+	var sessions sync.RWMutex
+	s.t.Cleanup(sessions.Lock)
+	authorized := func(key ssh.PublicKey) bool {
+		content, _ := os.ReadFile(h.Path(authorizedKeys))
+		return bytes.Contains(content, bytes.TrimSpace(ssh.MarshalAuthorizedKey(key)))
+	}
+	server := sshserver.StartWith(s.t, authorized, func(command string, stdin io.Reader, stdout io.Writer) error {
+		sessions.RLock()
+		defer sessions.RUnlock()
+		return h.Exec(context.Background(), []string{"sh", "-c", command}, stdin, stdout, io.Discard)
+	}, hostKey)
+	s.routes.Store(fmt.Sprintf("192.0.2.1%d:22", n), server.Address)
+	s.hosts = append(s.hosts, h)
+}
+
+func (s *site) systems() systems {
+	return systems{
+		directory: s.directory, home: s.directory, build: s.path("build"),
+		dial: func(_ context.Context, _, address string) (net.Conn, error) {
+			if local, found := s.routes.Load(address); found {
+				return net.Dial("tcp", local.(string))
+			}
+			return nil, syscall.EHOSTUNREACH
+		},
+		connect: func(access target.Access) (*target.Management, error) {
+			access.Kubeconfig = s.path("admin.conf")
+			return access.Connect()
+		},
+		responds: func(context.Context, k3s.Endpoint) bool {
+			return s.running.Load() && slices.ContainsFunc(s.hosts, func(h *taskhost.Host) bool { return fileExists(h.Path("/etc/cluster-api/k3s/done")) })
+		},
+		clusterctl: func(context.Context, ...string) error { return nil },
+	}
+}
+
+// watcher collects a command's output, and calls a function for each write.
+type watcher struct {
+	strings.Builder
+	see func(text string)
+}
+
+func (w *watcher) Write(text []byte) (int, error) {
+	w.see(string(text))
+	return w.Builder.Write(text)
+}
+
+// execute runs a command, and interrupts it when it prints stopAt, unless that is empty.
+func (s *site) execute(command func(*cli.Env) *cobra.Command, arguments, stdin, stopAt string) (string, error) {
+	ctx, cancel := context.WithTimeout(s.t.Context(), 3*time.Minute)
+	defer cancel()
+	output := &watcher{see: func(text string) {
+		switch {
+		case stopAt != "" && strings.Contains(text, stopAt):
+			cancel()
+		case strings.Contains(text, "Started the first server"):
+			s.running.Store(true)
+		case strings.Contains(text, "Waiting for all hosts"):
+			s.actAsProviders()
+		}
+	}}
+	cmd := command(&cli.Env{Access: target.Access{Namespace: s.namespace}, Out: output})
+	cmd.SilenceErrors, cmd.SilenceUsage = true, true
+	cmd.SetArgs(strings.Fields("lab --identity=" + s.path("key.txt") + " " + strings.ReplaceAll(arguments, "./", s.directory+"/")))
+	cmd.SetIn(strings.NewReader(stdin))
+	cmd.SetErr(output)
+	err := cmd.ExecuteContext(ctx)
+	return output.String(), err
+}
+
+func (s *site) upUntil(arguments, stopAt string) (string, error) {
+	return s.execute((&run{session: session{systems: s.systems()}}).command, arguments, "", stopAt)
+}
+
+func (s *site) up(arguments string) string {
+	s.t.Helper()
+	output, err := s.upUntil(arguments, "")
+	require.NoError(s.t, err, output)
+	return output
+}
+
+// refuse returns the error of an "up" that must change neither a host nor a file.
+func (s *site) refuse(arguments string) string {
+	s.t.Helper()
+	hosts, backups := s.hostFiles(), s.backups()
+	output, err := s.upUntil(arguments, "")
+	require.Error(s.t, err, output)
+	require.Equal(s.t, hosts, s.hostFiles())
+	require.Equal(s.t, backups, s.backups())
+	return output + err.Error()
+}
+
+func (s *site) down(answer string) (string, error) {
+	return s.execute((&teardown{session: session{systems: s.systems()}}).command, "", answer, "")
+}
+
+func (s *site) hostFiles() (files []map[string]string) {
+	for _, h := range s.hosts {
+		files = append(files, h.Files("/etc", "/var"))
+	}
+	return files
+}
+
+func (s *site) backups() []string {
+	files, err := filepath.Glob(s.path("lab-*.age"))
+	require.NoError(s.t, err)
+	return files
+}
+
+func (s *site) key(name string) client.ObjectKey {
+	return client.ObjectKey{Namespace: s.namespace, Name: name}
+}
+
+func (s *site) controlPlane() *controlplanev1.KThreesControlPlane {
+	controlPlane := &controlplanev1.KThreesControlPlane{}
+	require.NoError(s.t, env.Client.Get(s.t.Context(), s.key("lab-control-plane"), controlPlane))
+	return controlPlane
+}
+
+func (s *site) secret(name string) map[string][]byte {
+	secret := &corev1.Secret{}
+	require.NoError(s.t, env.Client.Get(s.t.Context(), s.key(name), secret))
+	return secret.Data
+}
+
+// actAsProviders records the cluster, and reports a ready Machine for each host.
+func (s *site) actAsProviders() {
+	ctx, controlPlane := s.t.Context(), s.controlPlane()
+	record, err := initialization.RecordOf(controlPlane)
+	require.NoError(s.t, err)
+	record.ClusterUID = "uid"
+	if record.Restores() {
+		record.Restore.Result = initialization.RestoreCompleted
+	}
+	controlPlane.Annotations[controlplanev1.InitializedAnnotation], err = record.Annotation()
+	require.NoError(s.t, err)
+	require.NoError(s.t, env.Client.Update(ctx, controlPlane))
+	controlPlane.Status.ReadyReplicas = controlPlane.Spec.Replicas
+	require.NoError(s.t, env.Client.Status().Update(ctx, controlPlane))
+
+	cluster, machines := &clusterv1.Cluster{}, &clusterv1.MachineList{}
+	require.NoError(s.t, env.Client.Get(ctx, s.key("lab"), cluster))
+	conditions.Set(cluster, metav1.Condition{Type: clusterv1.ClusterAvailableCondition, Status: metav1.ConditionTrue, Reason: "Available"})
+	require.NoError(s.t, env.Client.Status().Update(ctx, cluster))
+	workers := &clusterv1.MachineDeployment{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: "lab-md-0"}}
+	require.NoError(s.t, mergePatch(ctx, env.Client, workers, `{"metadata":{"labels":{%q:"lab"}}}`, clusterv1.ClusterNameLabel))
+	for n := 2; n <= len(s.hosts); n++ {
+		require.NoError(s.t, client.IgnoreAlreadyExists(env.Client.Create(ctx, envtest.Machine(cluster, fmt.Sprint("joined-", n)))))
+	}
+	require.NoError(s.t, env.Client.List(ctx, machines, client.InNamespace(s.namespace)))
+	for _, machine := range machines.Items {
+		conditions.Set(&machine, metav1.Condition{Type: clusterv1.MachineReadyCondition, Status: metav1.ConditionTrue, Reason: "Ready"})
+		require.NoError(s.t, env.Client.Status().Update(ctx, &machine))
+	}
+}
+
+// join gives a host a claim that no backup has, and a server CA.
+func (s *site) join(n int, serverCA []byte) {
+	h := s.hosts[n-1]
+	h.Write(claimFile, fmt.Sprintf("k3s-ssh://%032d\n", n))
+	h.Write("/var/lib/cluster-api-k3s/owner", "default/other\n")
+	h.Write("/var/lib/cluster-api-k3s/settings", "bin=/test/bin\n")
+	h.Write("/var/lib/cluster-api-k3s/files/.keep", "")
+	h.Write("/etc/rancher/k3s/config.yaml.d/zz-host.yaml", "")
+	h.Write(serverCAFile, string(serverCA))
+	h.Run("sh", "/test/install.sh")
+}
+
+// snapshotOf returns a file with the key that K3s derives from a token, and with etcd's checksum.
+func snapshotOf(token []byte) string {
+	content := strings.Repeat("\x00", 1<<20-5) + "/bootstrap/" + k3s.TokenHash(string(token))
+	sum := sha256.Sum256([]byte(content))
+	return content + string(sum[:])
+}

@@ -1,0 +1,240 @@
+package up
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	_ "embed" // For the script.
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+	"time"
+
+	"golang.org/x/crypto/ssh"
+	"golang.org/x/sync/errgroup"
+
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
+	"github.com/capk3s/capk3s/internal/nodetask/hostscript"
+	"github.com/capk3s/capk3s/internal/remote/sshauth"
+	"github.com/capk3s/capk3s/internal/remote/sshclient"
+	"github.com/capk3s/capk3s/internal/text"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
+	"github.com/capk3s/capk3s/pkg/refusal"
+)
+
+//go:embed host.sh
+var operations string
+
+// ownDirectory is $own in host.sh.
+const ownDirectory = "/var/lib/cluster-api-k3s-up"
+
+// host is an existing host, and the user's login to it.
+type host struct {
+	name   string
+	server bool
+
+	// spec has at least the address and the user.
+	spec  infrav1.KThreesSSHHostSpec
+	trust *sshauth.Trust
+
+	signers []ssh.Signer
+	dial    sshclient.DialFunc
+
+	// connection is reused, because firewalls limit new ones. It is nil if there is none.
+	connection *sshclient.Connection
+
+	// inspect sets these. architecture has Go's name, and serverCA is empty unless the host has run K3s.
+	report       hostops.Report
+	architecture string
+	serverCA     []byte
+}
+
+func (h *host) login(ctx context.Context, keys string, signers ...ssh.Signer) (*sshclient.Connection, error) {
+	if len(signers) == 0 {
+		return nil, errors.New("no SSH key was found. Add yours to ssh-agent with ssh-add, or name it with --ssh-key")
+	}
+	target, err := sshclient.NewUserTarget(&h.spec, h.trust, keys, signers...)
+	if err != nil {
+		return nil, err
+	}
+	target.Dial = h.dial
+	connection, refused := target.Connect(ctx)
+	if refused != nil {
+		return nil, errors.New(refused.Message)
+	}
+	return connection, nil
+}
+
+func (h *host) disconnect() {
+	if h.connection != nil {
+		h.connection.Close()
+		h.connection = nil
+	}
+}
+
+// use calls an operation that is safe to repeat. It logs in again if the previous connection has ended meanwhile.
+func (h *host) use(ctx context.Context, operation func(*sshclient.Connection) (string, *refusal.Error)) (_ string, err error) {
+	reused := h.connection != nil
+	if !reused {
+		if h.connection, err = h.login(ctx, "your SSH keys", h.signers...); err != nil {
+			return "", err
+		}
+	}
+	printed, refused := operation(h.connection)
+	if refused == nil {
+		return printed, nil
+	}
+	h.disconnect()
+	if reused && refused.Reason == infrav1.UnreachableReason {
+		return h.use(ctx, operation)
+	}
+	return "", errors.New(refused.Message)
+}
+
+// operate runs a script of package hostops, and keeps its report.
+func (h *host) operate(ctx context.Context, script string) error {
+	printed, err := h.use(ctx, func(c *sshclient.Connection) (string, *refusal.Error) { return c.Run(script) })
+	if err != nil {
+		return err
+	}
+	report, refused := hostops.ParseReport(printed)
+	if refused != nil {
+		return errors.New(refused.Message)
+	}
+	h.report = report
+	return nil
+}
+
+// runJob runs a script that starts a job of the provider, and waits for the end of that job.
+func (h *host) runJob(ctx context.Context, id string, job hostops.Job, start string) error {
+	err := h.operate(ctx, start)
+	for err == nil && h.report.Running {
+		err = h.operate(ctx, hostops.Watch(id, job))
+	}
+	return err
+}
+
+// erase runs the provider's cleanup, which does nothing unless the host has the claim.
+func (h *host) erase(ctx context.Context, id string) error {
+	if err := h.runJob(ctx, id, hostops.CleanupJob, hostops.Cleanup(id)); err != nil || h.report.Claim != id {
+		return err
+	}
+	return fmt.Errorf("the cleanup failed: %s", cmp.Or(h.report.Failure, "it was interrupted"))
+}
+
+// reports maps the keys of the lines that host.sh has reported to their values.
+type reports map[string][]string
+
+// call runs a function of host.sh as root.
+func (h *host) call(ctx context.Context, words ...string) (reports, error) {
+	return h.callWith(ctx, (*sshclient.Connection).Run, words)
+}
+
+// callAsUser runs a function of host.sh without sudo.
+func (h *host) callAsUser(ctx context.Context, words ...string) (reports, error) {
+	return h.callWith(ctx, (*sshclient.Connection).RunAsUser, words)
+}
+
+func (h *host) callWith(ctx context.Context, run func(*sshclient.Connection, string) (string, *refusal.Error), words []string) (reports, error) {
+	script := operations + hostscript.Words(words...) + "\nreport done"
+	printed, err := h.use(ctx, func(c *sshclient.Connection) (string, *refusal.Error) { return run(c, script) })
+	if err != nil {
+		return nil, err
+	}
+	reported, lastWords := reports{}, "it printed nothing"
+	for line := range strings.Lines(printed) {
+		if _, entry, found := strings.Cut(line, "k3s-up: "); found {
+			key, value, _ := strings.Cut(strings.TrimSpace(entry), " ")
+			reported[key] = append(reported[key], value)
+		} else {
+			lastWords = text.Truncate(output.OneLine(line), 300)
+		}
+	}
+	if reported["done"] == nil {
+		return nil, fmt.Errorf("the step %s failed: %s", words[0], lastWords)
+	}
+	return reported, nil
+}
+
+var architectures = map[string]string{"x86_64": "amd64", "aarch64": "arm64", "armv7l": "arm", "armv8l": "arm"}
+
+// inspect reads the host's claim, and checks a host without one as the provider does. It changes nothing.
+func (h *host) inspect(ctx context.Context) error {
+	if err := h.operate(ctx, hostops.Inspect(&infrav1.KThreesSSHHost{Spec: h.spec}, time.Now())); err != nil {
+		return err
+	}
+	reported, err := h.call(ctx, "describe")
+	machine := strings.Join(reported["architecture"], "")
+	h.architecture = cmp.Or(architectures[machine], machine)
+	h.serverCA = nil
+	for _, encoded := range reported["ca"] {
+		bundle, _ := base64.StdEncoding.DecodeString(encoded) // A damaged file matches no cluster.
+		h.serverCA = append(h.serverCA, bundle...)
+	}
+	return err
+}
+
+// belongsTo reports whether the host has a claim of the cluster. The backup may be older than that claim, so the CA also counts.
+func (h *host) belongsTo(b *blueprint) bool {
+	return h.report.Claim != "" && (b.machineWith(h.report.Claim) != nil || b.sharesRoot(h.serverCA))
+}
+
+func (h *host) owner() string { return cmp.Or(h.report.Owner, h.report.Claim) }
+
+// copyFile copies a local file to the host, unless it is there. announce is called before a transfer.
+func (h *host) copyFile(ctx context.Context, from, to string, announce func()) error {
+	if reported, err := h.call(ctx, "look_for", to); err != nil || reported["missing"] == nil {
+		return err
+	}
+	sum, err := checksum(from)
+	if err != nil {
+		return err
+	}
+	file, err := os.Open(from)
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	announce()
+	_, err = h.use(ctx, func(c *sshclient.Connection) (string, *refusal.Error) {
+		return "", c.Upload(to+".part", io.NewSectionReader(file, 0, 1<<62))
+	})
+	if err == nil {
+		_, err = h.call(ctx, "accept", to, sum)
+	}
+	return err
+}
+
+func checksum(name string) (string, error) {
+	file, err := os.Open(name)
+	if err != nil {
+		return "", err
+	}
+	defer file.Close()
+	hash := sha256.New()
+	_, err = io.Copy(hash, file)
+	return fmt.Sprintf("%x", hash.Sum(nil)), err
+}
+
+// maxLogins limits the hosts that are contacted at the same time.
+const maxLogins = 16
+
+// onEach calls a function for all hosts concurrently, and returns the error of each.
+func onEach(hosts []*host, do func(*host) error) error {
+	errs := make([]error, len(hosts))
+	var group errgroup.Group
+	group.SetLimit(maxLogins)
+	for i, h := range hosts {
+		group.Go(func() error {
+			if err := do(h); err != nil {
+				errs[i] = fmt.Errorf("host %s: %w", h.name, err)
+			}
+			return nil
+		})
+	}
+	return errors.Join(group.Wait(), errors.Join(errs...))
+}

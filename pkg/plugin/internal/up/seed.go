@@ -1,0 +1,204 @@
+package up
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"net/netip"
+	"strconv"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/uuid"
+	"k8s.io/client-go/tools/events"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/labels/format"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/bootstrap/rendered"
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/internal/existinghosts/claim"
+	"github.com/capk3s/capk3s/internal/spec/clusternetwork"
+	"github.com/capk3s/capk3s/internal/spec/machinename"
+	"github.com/capk3s/capk3s/internal/spec/renewal"
+	"github.com/capk3s/capk3s/pkg/certs"
+	"github.com/capk3s/capk3s/pkg/clustersecret"
+	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/token"
+)
+
+// store returns a client for a copy of the Cluster, its control plane and the Secrets, with which the providers' code runs without an
+// API server.
+func (b *blueprint) store() client.Client {
+	stored := []client.Object{b.cluster.DeepCopy(), b.controlPlane.DeepCopy()}
+	for _, secret := range b.secrets {
+		stored = append(stored, secret.DeepCopy())
+	}
+	for _, object := range stored {
+		object.SetManagedFields(nil)
+	}
+	return fake.NewClientBuilder().WithScheme(scheme).WithObjects(stored...).Build()
+}
+
+func (b *blueprint) keeper(store client.Client) clustersecret.Keeper {
+	return clustersecret.Keeper{
+		Client: store, APIReader: store, Recorder: &events.FakeRecorder{}, Cluster: b.cluster, ControlPlane: b.controlPlane, Now: time.Now(),
+	}
+}
+
+// generateKeys adds the CAs, the token and the kubeconfig of a new cluster, unless the manifest supplies them. It returns the record
+// with which the operator never generates any.
+func (b *blueprint) generateKeys(ctx context.Context) (*initialization.Record, error) {
+	store := b.store()
+	keeper := b.keeper(store)
+	authorities, err := certs.Reconcile(ctx, certs.Input{Keeper: keeper})
+	if err != nil {
+		return nil, err
+	}
+	serverCA, _ := authorities.Pair(certs.ServerCA)
+	if _, err := token.Reconcile(ctx, token.Input{Keeper: keeper, ServerCA: serverCA, Checks: &token.Checks{}}); err != nil {
+		return nil, err
+	}
+	if err := certs.ReconcileKubeconfig(ctx, certs.KubeconfigInput{Keeper: keeper, Certificates: authorities}); err != nil {
+		return nil, err
+	}
+	secrets := &corev1.SecretList{}
+	err = store.List(ctx, secrets)
+	for i := range secrets.Items {
+		err = cmp.Or(err, b.put(&secrets.Items[i]))
+	}
+	fingerprints := authorities.Fingerprints()
+	fingerprints[certs.CAHashKey] = authorities.CAHash()
+	record := &initialization.Record{FirstTime: now(), Network: clusternetwork.OfCluster(b.cluster), Certificates: fingerprints}
+	return record, cmp.Or(err, b.reload())
+}
+
+func now() metav1.Time { return metav1.NewTime(time.Now().Truncate(time.Second)) }
+
+// firstServer describes the Machine that "up" bootstraps itself.
+type firstServer struct {
+	host string
+
+	// snapshot is empty for a new cluster. previous are the addresses of servers that must not respond before it is restored.
+	snapshot string
+	previous []netip.Addr
+}
+
+// addFirstServer adds the objects that the providers would have created for the server, and completes the record.
+func (b *blueprint) addFirstServer(ctx context.Context, first firstServer, record *initialization.Record) error {
+	spec := &b.controlPlane.Spec
+	naming := machinename.Naming{Template: spec.MachineNaming.Template, Cluster: b.cluster.Name, ControlPlane: b.controlPlane.Name}
+	if err := naming.Check(); err != nil {
+		return err
+	}
+	meta := metav1.ObjectMeta{Namespace: b.cluster.Namespace, Name: naming.New(), Labels: map[string]string{
+		clusterv1.ClusterNameLabel: b.cluster.Name, clusterv1.MachineControlPlaneLabel: "",
+		clusterv1.MachineControlPlaneNameLabel: format.MustFormatValue(b.controlPlane.Name),
+	}}
+	sshMachine := b.newSSHMachine(meta, first.host)
+	config := b.newConfig(meta, first.snapshot, record.Network)
+	data, err := b.newDataSecret(ctx, config, first.previous)
+	if err != nil {
+		return fmt.Errorf("the bootstrap data of the first server cannot be rendered: %w", err)
+	}
+	machine := &clusterv1.Machine{ObjectMeta: meta, Spec: clusterv1.MachineSpec{
+		ClusterName: b.cluster.Name, Version: spec.Version, ProviderID: sshMachine.Spec.ProviderID,
+		Bootstrap: clusterv1.Bootstrap{DataSecretName: &data.Name, ConfigRef: clusterv1.ContractVersionedObjectReference{
+			APIGroup: bootstrapv1.GroupVersion.Group, Kind: bootstrapv1.KThreesConfigKind, Name: meta.Name,
+		}},
+		InfrastructureRef: clusterv1.ContractVersionedObjectReference{APIGroup: infrav1.GroupVersion.Group, Kind: infrav1.MachineKind, Name: meta.Name},
+	}}
+	// The objects are restored only into the running server, so the operator must never initialize the cluster again.
+	record.Served = true
+	record.Time = now()
+	record.Machine = meta.Name
+	if first.snapshot != "" {
+		record.Restore = &initialization.Restore{RequestedAt: record.Time, DecidedAt: record.Time, Snapshot: first.snapshot}
+	}
+	annotation, err := record.Annotation()
+	metav1.SetMetaDataAnnotation(&b.controlPlane.ObjectMeta, controlplanev1.InitializedAnnotation, annotation)
+	b.find("KThreesControlPlane", b.controlPlane.Name).SetAnnotations(b.controlPlane.Annotations)
+	return errors.Join(err, b.put(data, config, sshMachine, machine), b.reload())
+}
+
+func (b *blueprint) newSSHMachine(meta metav1.ObjectMeta, host string) *infrav1.KThreesSSHMachine {
+	machine := &infrav1.KThreesSSHMachine{ObjectMeta: *meta.DeepCopy(), Spec: infrav1.KThreesSSHMachineSpec{Pool: b.serverPool()}}
+	machine.Annotations = map[string]string{
+		clusterv1.TemplateClonedFromNameAnnotation:      b.serverTemplate.Name,
+		clusterv1.TemplateClonedFromGroupKindAnnotation: b.serverTemplate.GroupVersionKind().GroupKind().String(),
+	}
+	machine.UID = uuid.NewUUID()
+	machine.Spec.ProviderID = claim.IDFor(machine, host)
+	machine.Spec.Host = host
+	return machine
+}
+
+func (b *blueprint) newConfig(meta metav1.ObjectMeta, snapshot string, network clusternetwork.Network) *bootstrapv1.KThreesConfig {
+	config := &bootstrapv1.KThreesConfig{ObjectMeta: *meta.DeepCopy(), Spec: *b.serverSpec().DeepCopy()}
+	config.Annotations = map[string]string{
+		bootstrapv1.BootstrapRoleAnnotation:               bootstrapv1.RoleInit,
+		clusterv1.MachineCertificatesExpiryDateAnnotation: time.Now().Add(k3s.CertificateLifetime).UTC().Format(time.RFC3339),
+		renewal.Annotation:                                strconv.FormatBool(renewal.EnabledBy(&config.Spec)),
+	}
+	if value := clusternetwork.Annotation(network); value != "" {
+		config.Annotations[bootstrapv1.ClusterNetworkAnnotation] = value
+	}
+	if snapshot != "" {
+		config.Annotations[bootstrapv1.BootstrapRoleAnnotation] = bootstrapv1.RoleRestore
+		config.Annotations[bootstrapv1.RestoreSnapshotAnnotation] = snapshot
+	}
+	return config
+}
+
+// dataKey is the key of bootstrap data and of a kubeconfig in their Secrets.
+const dataKey = "value"
+
+func (b *blueprint) newDataSecret(ctx context.Context, config *bootstrapv1.KThreesConfig, previous []netip.Addr) (*corev1.Secret, error) {
+	if config.Annotations[bootstrapv1.RestoreSnapshotAnnotation] != "" {
+		config = withRecoveryTaint(config)
+	}
+	store := b.store()
+	data, err := rendered.ForFirstHost(ctx, store, b.cluster, config, b.controlPlane.Spec.Version, previous)
+	if err != nil {
+		return nil, err
+	}
+	tokens, err := token.Stored(ctx, store, client.ObjectKeyFromObject(b.cluster))
+	if err != nil {
+		return nil, err
+	}
+	secret := &corev1.Secret{
+		ObjectMeta: metav1.ObjectMeta{
+			Namespace: config.Namespace, Name: config.Name,
+			Labels: map[string]string{clusterv1.ClusterNameLabel: b.cluster.Name, bootstrapv1.DataSecretLabel: ""},
+		},
+		Type: clusterv1.ClusterSecretType,
+		Data: map[string][]byte{dataKey: data, "format": []byte(bootstrapv1.CloudConfig)},
+	}
+	maps.Copy(secret.Data, tokens.Copy())
+	return secret, nil
+}
+
+// kubeconfig returns a kubeconfig with a new certificate, because the one in a backup may have expired.
+func (b *blueprint) kubeconfig(ctx context.Context) ([]byte, error) {
+	store := b.store()
+	authorities, err := certs.Lookup(ctx, store, client.ObjectKeyFromObject(b.cluster))
+	if err != nil {
+		return nil, err
+	}
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: b.cluster.Namespace, Name: certs.KubeconfigSecretName(b.cluster.Name)}}
+	if err := store.Delete(ctx, secret); client.IgnoreNotFound(err) != nil {
+		return nil, err
+	}
+	if err := certs.ReconcileKubeconfig(ctx, certs.KubeconfigInput{Keeper: b.keeper(store), Certificates: authorities}); err != nil {
+		return nil, err
+	}
+	err = store.Get(ctx, client.ObjectKeyFromObject(secret), secret)
+	return secret.Data[dataKey], err
+}

@@ -1,0 +1,231 @@
+package up
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	admissionv1 "k8s.io/api/admissionregistration/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	clusterctlv1 "sigs.k8s.io/cluster-api/cmd/clusterctl/api/v1alpha3"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/internal/existinghosts/claim"
+)
+
+// A snapshot contains the providers, and the cluster's objects as they were. No provider may act on those. The restored server therefore
+// registers with a taint, and K3s is stopped on the workers, so that no Node can run a provider until the objects are deleted. The taint
+// is removed last, and tells a later call whether that has happened.
+
+const (
+	recoveryTaint  = "infrastructure.cluster.x-k8s.io/k3s-recovering"
+	recoveryDropIn = "/etc/rancher/k3s/config.yaml.d/zz-recovery.yaml"
+
+	// recoveringAnnotation marks the Cluster of the snapshot, which stays paused until the backup's objects are restored.
+	recoveringAnnotation = recoveryTaint
+)
+
+func withRecoveryTaint(config *bootstrapv1.KThreesConfig) *bootstrapv1.KThreesConfig {
+	config = config.DeepCopy()
+	config.Spec.Files = append(config.Spec.Files, bootstrapv1.File{Path: recoveryDropIn, Content: "node-taint+:\n- " + recoveryTaint + "=true:NoSchedule\n"})
+	return config
+}
+
+// removeStaleObjects deletes the snapshot's copy of the cluster, and then lets Pods run again.
+func (r *run) removeStaleObjects(ctx context.Context) error {
+	if r.blueprint.snapshot() == "" {
+		return nil
+	}
+	machine, first := r.first()
+	isTaint := func(taint corev1.Taint) bool { return taint.Key == recoveryTaint }
+	err := r.await(ctx, "Deleting the stale objects of the snapshot", func() error {
+		node := &corev1.Node{}
+		key := client.ObjectKey{Name: claim.NodeName(first.name, machine.Spec.ProviderID)}
+		if err := r.client.Get(ctx, key, node); err != nil || !slices.ContainsFunc(node.Spec.Taints, isTaint) {
+			return err
+		}
+		for _, step := range []func() error{
+			func() error { return r.bypassWebhooks(ctx, true) },
+			func() error { return r.deleteClusterObjects(ctx) },
+			func() error { return r.bypassWebhooks(ctx, false) },
+			func() error { return r.deleteStaleNodes(ctx) },
+			func() error { return r.client.Get(ctx, key, node) },
+		} {
+			if err := step(); err != nil {
+				return err
+			}
+		}
+		node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, isTaint)
+		return r.client.Update(ctx, node)
+	})
+	if err != nil {
+		return err
+	}
+	return onEach(r.hosts, func(h *host) (err error) {
+		switch {
+		case h == first:
+			_, err = h.call(ctx, "end_recovery", recoveryDropIn)
+		case r.keepsWorker(h):
+			r.progress.say(h.name, "Starting K3s")
+			_, err = h.call(ctx, "start_k3s", h.report.Claim)
+		}
+		return err
+	})
+}
+
+// bypassWebhooks disables or enables Cluster API's webhooks, which reject every change while their Pod is not running.
+func (r *run) bypassWebhooks(ctx context.Context, bypass bool) error {
+	never := admissionv1.MatchCondition{Name: recoveryTaint, Expression: "false"}
+	change := func(matchConditions *[]admissionv1.MatchCondition) {
+		*matchConditions = slices.DeleteFunc(*matchConditions, func(c admissionv1.MatchCondition) bool { return c == never })
+		if bypass {
+			*matchConditions = append(*matchConditions, never)
+		}
+	}
+	mutating, validating := &admissionv1.MutatingWebhookConfigurationList{}, &admissionv1.ValidatingWebhookConfigurationList{}
+	core := client.MatchingLabels{clusterv1.ProviderNameLabel: "cluster-api"}
+	err := cmp.Or(r.client.List(ctx, mutating, core), r.client.List(ctx, validating, core))
+	for _, config := range mutating.Items {
+		for i := range config.Webhooks {
+			change(&config.Webhooks[i].MatchConditions)
+		}
+		err = cmp.Or(err, r.client.Update(ctx, &config))
+	}
+	for _, config := range validating.Items {
+		for i := range config.Webhooks {
+			change(&config.Webhooks[i].MatchConditions)
+		}
+		err = cmp.Or(err, r.client.Update(ctx, &config))
+	}
+	return err
+}
+
+// deleteClusterObjects keeps only the Cluster, because the garbage collector would delete the add-ons that it owns.
+func (r *run) deleteClusterObjects(ctx context.Context) error {
+	b := r.blueprint
+	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: b.cluster.Namespace, Name: r.name}}
+	err := mergePatch(ctx, r.client, cluster, `{"metadata":{"annotations":{%q:""}},"spec":{"paused":true}}`, recoveringAnnotation)
+	if ignoreAbsent(err) != nil {
+		return err
+	}
+	stale, err := r.listStaleObjects(ctx)
+	for i := range stale {
+		err = cmp.Or(err, r.forceDelete(ctx, &stale[i]))
+	}
+	if err == nil && len(stale) > 0 {
+		// Confirm that all of them are gone.
+		return r.deleteClusterObjects(ctx)
+	}
+	return err
+}
+
+// listStaleObjects returns the objects that the backup has too, and the Machines and hosts that it lacks.
+func (r *run) listStaleObjects(ctx context.Context) (stale []metav1.PartialObjectMetadata, _ error) {
+	b := r.blueprint
+	replaced := []schema.GroupVersionKind{
+		clusterv1.GroupVersion.WithKind("Machine"), clusterv1.GroupVersion.WithKind("MachineSet"), clusterv1.GroupVersion.WithKind("MachineDeployment"),
+		bootstrapv1.GroupVersion.WithKind(bootstrapv1.KThreesConfigKind), infrav1.GroupVersion.WithKind(infrav1.MachineKind),
+	}
+	kinds := slices.Clone(replaced)
+	for i := range b.objects {
+		if kind := b.objects[i].GroupVersionKind(); kind.Kind != clusterv1.ClusterKind && !slices.Contains(kinds, kind) {
+			kinds = append(kinds, kind)
+		}
+	}
+	lost, err := r.listLostObjects(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for _, kind := range kinds {
+		list := &metav1.PartialObjectMetadataList{}
+		list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
+		if err := r.client.List(ctx, list, client.InNamespace(b.cluster.Namespace)); ignoreAbsent(err) != nil {
+			return nil, err
+		}
+		for _, object := range list.Items {
+			isOwn := object.Labels[clusterv1.ClusterNameLabel] == r.name && slices.Contains(replaced, kind)
+			if isOwn || slices.Contains(lost, kind.Kind+"/"+object.Name) || b.find(kind.Kind, object.Name) != nil {
+				object.SetGroupVersionKind(kind)
+				stale = append(stale, object)
+			}
+		}
+	}
+	return stale, nil
+}
+
+// listLostObjects returns KIND/NAME for the hosts in the cluster's pools, and for the Secrets that the providers have written for it.
+func (r *run) listLostObjects(ctx context.Context) (lost []string, _ error) {
+	b := r.blueprint
+	hosts, secrets := &infrav1.KThreesSSHHostList{}, &corev1.SecretList{}
+	namespace := client.InNamespace(b.cluster.Namespace)
+	err := cmp.Or(ignoreAbsent(r.client.List(ctx, hosts, namespace)), r.client.List(ctx, secrets, namespace, client.MatchingLabels{clusterv1.ClusterNameLabel: r.name}))
+	for _, object := range hosts.Items {
+		if object.Spec.Pool == b.serverPool() || object.Spec.Pool == b.workerPool {
+			lost = append(lost, infrav1.HostKind+"/"+object.Name)
+		}
+	}
+	for _, secret := range secrets.Items {
+		if secret.Type == clusterv1.ClusterSecretType {
+			lost = append(lost, "Secret/"+secret.Name)
+		}
+	}
+	return lost, err
+}
+
+// forceDelete deletes an object as clusterctl move does, so that no provider cleans up after it.
+func (r *run) forceDelete(ctx context.Context, object *metav1.PartialObjectMetadata) error {
+	kind := object.GroupVersionKind()
+	err := mergePatch(ctx, r.client, object, `{"metadata":{"finalizers":null,"annotations":{%q:""}}}`, clusterctlv1.DeleteForMoveAnnotation)
+	if err == nil {
+		object.SetGroupVersionKind(kind)
+		err = r.client.Delete(ctx, object)
+	}
+	return client.IgnoreNotFound(err)
+}
+
+// deleteStaleNodes deletes the Nodes of the cluster's hosts that have no Machine in the backup, and their Pods. Kubernetes would
+// otherwise wait five minutes before it moves the providers.
+func (r *run) deleteStaleNodes(ctx context.Context) error {
+	nodes := &corev1.NodeList{}
+	if err := r.client.List(ctx, nodes); err != nil {
+		return err
+	}
+	stale := slices.DeleteFunc(nodes.Items, func(node corev1.Node) bool {
+		return !claim.IsID(node.Spec.ProviderID) || r.blueprint.machineWith(node.Spec.ProviderID) != nil
+	})
+	// The scheduler must not use any of them for the successors of the Pods.
+	for i := range stale {
+		if err := mergePatch(ctx, r.client, &stale[i], `{"spec":{"unschedulable":true}}`); err != nil {
+			return err
+		}
+	}
+	for i := range stale {
+		pods := &corev1.PodList{}
+		if err := r.client.List(ctx, pods, client.MatchingFields{"spec.nodeName": stale[i].Name}); err != nil {
+			return err
+		}
+		for j := range pods.Items {
+			if err := r.client.Delete(ctx, &pods.Items[j], client.GracePeriodSeconds(0)); client.IgnoreNotFound(err) != nil {
+				return err
+			}
+		}
+		if err := r.client.Delete(ctx, &stale[i]); client.IgnoreNotFound(err) != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// ignoreAbsent also ignores a missing kind, because a snapshot can be older than the providers.
+func ignoreAbsent(err error) error {
+	if meta.IsNoMatchError(err) {
+		return nil
+	}
+	return client.IgnoreNotFound(err)
+}

@@ -1,0 +1,194 @@
+package up
+
+import (
+	"crypto/ed25519"
+	"crypto/rand"
+	"encoding/pem"
+	"fmt"
+	"net"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"golang.org/x/crypto/ssh"
+	"golang.org/x/crypto/ssh/agent"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/capk3s/capk3s/hack/checkout"
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/test/taskhost"
+)
+
+func TestUp_ResumesAfterEachStepWithTheSameKeys(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 2)
+	const arguments = "-f ./lab.yaml --servers pi1 --workers pi2"
+	for _, step := range []string{
+		"Checked", "Wrote the cluster's keys", "Added the cluster's own SSH key", "Copying", "Installing K3s", "Started the first server",
+		"Installing cert-manager", "Protecting", "Handing", "Adding the hosts", "Waiting for all hosts", "Writing a backup",
+	} {
+		output, err := s.upUntil(arguments, step)
+		require.ErrorContains(t, err, "interrupted", "%s\n%s", step, output)
+		require.LessOrEqual(t, len(s.backups()), 1, step)
+	}
+	output := s.up(arguments)
+	assert.True(t, strings.HasSuffix(output, "lab.kubeconfig get nodes\n"), output)
+	assert.Len(t, s.backups(), 2)
+
+	first := s.hosts[0]
+	assert.Equal(t, "installed\n", first.Read(taskhost.Starts))
+	assert.Equal(t, string(s.secret("lab-ca")[corev1.TLSCertKey]), first.Read(serverCAFile))
+	assert.Contains(t, first.Read(taskhost.Config), string(s.secret("lab-token")["value"]))
+	assert.NotContains(t, output, string(s.secret("lab-token")["value"]))
+	assert.Equal(t, "the image", first.Read(taskhost.DataDir+"/agent/images/capk3s-v0.9.0-dev-1.tar.gz"))
+	machines := &infrav1.KThreesSSHMachineList{}
+	require.NoError(t, env.Client.List(t.Context(), machines, client.InNamespace(s.namespace)))
+	require.Len(t, machines.Items, 1)
+	assert.Equal(t, machines.Items[0].Spec.ProviderID+"\n", first.Read(claimFile))
+	for _, h := range s.hosts {
+		assert.Equal(t, 2, strings.Count(h.Read(authorizedKeys), "\n"))
+	}
+	assert.Equal(t, s.secret("lab-ssh-key")[infrav1.PrivateKeyKey], s.secret("lab-workers-ssh-pi2")[infrav1.PrivateKeyKey])
+	assert.NotEqual(t, s.userKey.PEM, string(s.secret("lab-ssh-key")[infrav1.PrivateKeyKey]))
+}
+
+func TestUp_ChecksEverythingBeforeAnyChange(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 4)
+	s.hosts[1].Write("/etc/systemd/system/k3s.service", "")
+	s.join(3, nil)
+	s.routes.Delete("192.0.2.14:22")
+	refusal := s.refuse("--endpoint 192.0.2.10 --servers pi1,pi2,pi3 --workers pi4")
+	for _, cause := range []string{"pi2: the host is refused", "pi3: it has the data of machine default/other", "pi4: Failed to connect"} {
+		assert.Contains(t, refusal, cause)
+	}
+	s.write("deployment.yaml", "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: shop}")
+	for arguments, cause := range map[string]string{
+		"":                                     "--servers is missing",
+		"--servers pi1,pi2":                    "--endpoint must be",
+		"--servers pi1 --workers a=pi1":        "the address of an earlier host",
+		"--servers pi1 --version 1.36":         "--version is invalid",
+		"--servers pi1 --erase-hosts":          "only to a recovery",
+		"--servers pi1 --snapshot a":           "needs the cluster's backup",
+		"--servers pi1 -f ./deployment.yaml":   "does not describe the cluster",
+		"--servers pi1 --ssh-key ./admin.conf": "omit --ssh-key",
+	} {
+		assert.Contains(t, s.refuse(arguments), cause)
+	}
+	s.write("lab.kubeconfig", "mine")
+	assert.Contains(t, s.refuse("--servers pi1"), "lab.kubeconfig exists")
+}
+
+func TestUp_DryRunPrintsAManifestThatItAccepts(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 1)
+	before := s.hostFiles()
+	manifestOf := func(arguments string) string {
+		output := s.up("--servers pi1 --dry-run " + arguments)
+		return output[strings.Index(output, "---") : strings.LastIndex(strings.TrimSpace(output), "\n")+1]
+	}
+	printed := manifestOf("")
+	assert.Contains(t, printed, "host: 192.0.2.11")
+	s.write("printed.yaml", printed)
+	assert.Equal(t, printed, manifestOf("-f ./printed.yaml"))
+	assert.Equal(t, before, s.hostFiles())
+	assert.Empty(t, s.backups())
+}
+
+func TestUp_AddsHostsAndRemovesNone(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 4)
+	s.up("-f ./lab.yaml --servers pi1")
+	replicas := func() [2]int32 {
+		workers := &clusterv1.MachineDeployment{}
+		require.NoError(t, env.Client.Get(t.Context(), s.key("lab-md-0"), workers))
+		return [2]int32{*s.controlPlane().Spec.Replicas, *workers.Spec.Replicas}
+	}
+	s.up("--servers pi1,pi2 --workers pi4")
+	assert.Equal(t, [2]int32{1, 1}, replicas())
+	s.up("--servers pi1,pi2,pi3")
+	s.up("--servers pi1")
+	assert.Equal(t, [2]int32{3, 1}, replicas())
+	_, err := s.upUntil("--servers pi4", "")
+	require.ErrorContains(t, err, "already in pool lab-workers")
+	assert.Contains(t, s.refuse("--endpoint 192.0.2.99"), "cannot change")
+}
+
+func TestUp_NeverInitializesAClusterTwice(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 1)
+	const arguments = "-f ./lab.yaml --servers pi1"
+	s.up(arguments)
+	s.hosts[0].Run("sh", "/var/lib/cluster-api-k3s/cleanup.sh", "--force")
+	assert.Contains(t, s.refuse(arguments), "does not respond")
+	require.NoError(t, os.Remove(s.backups()[1]))
+	assert.Contains(t, s.refuse(arguments), "has already run")
+}
+
+func TestUserKeys_TakesAKeyWithAPassphraseFromTheAgent(t *testing.T) {
+	_, private, err := ed25519.GenerateKey(nil)
+	require.NoError(t, err)
+	block, err := ssh.MarshalPrivateKeyWithPassphrase(private, "", []byte("secret"))
+	require.NoError(t, err)
+	file, socket := filepath.Join(t.TempDir(), "key"), filepath.Join(os.TempDir(), fmt.Sprint("agent-", os.Getpid()))
+	require.NoError(t, os.WriteFile(file, pem.EncodeToMemory(block), 0o600))
+	require.ErrorContains(t, (&userKeys{}).load(file, nil), "ssh-add")
+
+	keyring := agent.NewKeyring()
+	require.NoError(t, keyring.Add(agent.AddedKey{PrivateKey: private}))
+	listener, err := net.Listen("unix", socket)
+	require.NoError(t, err)
+	defer listener.Close()
+	go func() {
+		if conn, err := listener.Accept(); err == nil {
+			_ = agent.ServeAgent(keyring, conn)
+		}
+	}()
+	t.Setenv("SSH_AUTH_SOCK", socket)
+	keys := &userKeys{}
+	defer keys.close()
+	require.NoError(t, keys.load(file, nil))
+	_, err = keys.forHost(nil)[0].Sign(rand.Reader, []byte("a login"))
+	require.NoError(t, err)
+}
+
+func TestClusterctlCommands_InstallWhatIsMissingAndUpgradeOnlyBuilds(t *testing.T) {
+	t.Parallel()
+	const build = "localhost/capk3s:new"
+	all := []string{"cluster-api", "bootstrap-k3s", "control-plane-k3s", "infrastructure-k3s"}
+	running := func(images ...string) (deployments []appsv1.Deployment) {
+		for i, image := range images {
+			d := appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{clusterv1.ProviderNameLabel: all[i+1]}}}
+			d.Spec.Template.Spec.Containers = []corev1.Container{{Image: image}}
+			deployments = append(deployments, d)
+		}
+		return deployments
+	}
+	for want, found := range map[string]installation{
+		"[[init --core=cluster-api:" + clusterAPIVersion + " --bootstrap=k3s --control-plane=k3s --infrastructure=k3s]]": {},
+		"[[init --control-plane=k3s --infrastructure=k3s]]":                                                              {all[:2], running(build, build)},
+		"[[upgrade apply --bootstrap=k3s --infrastructure=k3s]]":                                                         {all, running("localhost/capk3s:old", build)},
+		"[]": {all, running(build, "ghcr.io/capk3s/capk3s:v0.9.0", build)},
+	} {
+		assert.Equal(t, want, fmt.Sprint(found.clusterctlCommands("k3s", build)))
+	}
+}
+
+func TestClusterAPIVersion_IsTheOneInGoMod(t *testing.T) {
+	t.Parallel()
+	module, err := os.ReadFile(filepath.Join(checkout.Root(), "go.mod"))
+	require.NoError(t, err)
+	assert.Contains(t, string(module), "sigs.k8s.io/cluster-api "+clusterAPIVersion+"\n")
+}
+
+func TestOperations_PassShellcheck(t *testing.T) {
+	t.Parallel()
+	taskhost.Shellcheck(t, operations)
+}
