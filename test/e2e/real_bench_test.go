@@ -40,6 +40,7 @@ func TestBenchReal(t *testing.T) {
 		eachRun(t, "run", func(t *testing.T, name string) { s.measureOperations(t, name, store, report, writes) })
 		fmt.Printf("\n%s\nBehind haproxy:\n%s\n", report, writes)
 	})
+	t.Run("up", s.compareUpWithInstallScript)
 	t.Run("downtime", s.compareDowntimes)
 	t.Run("comparison", s.compareWithClusterAPIK3s)
 	// This group is last, because the management cluster's Node keeps running afterwards.

@@ -3,7 +3,6 @@
 package e2e
 
 import (
-	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -53,7 +52,8 @@ func (s *dockerSuite) testManagement(t *testing.T) {
 		c.requireKept(kept)
 	})
 	c.scenario(t, "move into itself", func() {
-		c.runAsUser(strings.Join(readSection(c.t, "self-management.md", "Move the cluster into itself").sh, ""), "my-secret", "bucket")
+		c.runAsUser(strings.Join(readSection(c.t, "self-management.md", "Move the cluster into itself").sh, ""), "my-secret", "bucket",
+			"https://github.com/capk3s/capk3s/releases/latest/download", quickstart.Downloads)
 		c.manageItself()
 		c.runOn(temporaryHost, "k3s-killall.sh")
 		c.awaitSpec(want)
@@ -78,29 +78,14 @@ func (s *dockerSuite) testManagement(t *testing.T) {
 		c.requireRotated(previous)
 		assert.Equal(c.t, machines, c.machineUIDs())
 	})
-	c.scenario(t, "recovery from a backup", func() {
-		snapshot, secrets := c.saveSnapshot(), c.keepsakes().secrets
-		c.runAsUser("echo a long passphrase of the test >passphrase; clusterctl k3s backup my-cluster --file=my-cluster.age --passphrase-file=passphrase")
-		c.mark("lost")
-		for _, host := range []string{"host-1", "host-2", "host-3"} {
-			c.runOn(host, "sh /var/lib/cluster-api-k3s/cleanup.sh --force")
-		}
+	c.scenario(t, "move out", func() {
+		assert.Contains(c.t, c.runAsUser("! kubectl delete cluster my-cluster"), "manages itself")
 		c.runOn(temporaryHost, "systemctl start k3s")
+		c.runAsUser("until kubectl --kubeconfig=" + temporary.Kubeconfig + " create --dry-run=server --filename=my-cluster.yaml; do sleep 1; done\n" +
+			"clusterctl move --to-kubeconfig=" + temporary.Kubeconfig)
 		c.manageAt(temporary)
-		c.runAsUser("until kubectl create --dry-run=server --filename=my-cluster.yaml; do sleep 1; done")
-
-		steps := readSection(c.t, "self-management.md", "Recover from the loss of all servers").sh
-		steps[1] = "timeout " + fmt.Sprint(patience.Seconds()) + " sh <<'END' >loop.log &\n" + steps[1] + "END\n"
-		steps[2] += "wait $!\n"
-		c.runAsUser(strings.Join(steps, ""), "SNAPSHOT", snapshot+" --yes", ".age", ".age --passphrase-file=passphrase --yes")
-		c.manageItself()
-		c.runOn(temporaryHost, "k3s-killall.sh")
-		restored := c.k3sRunsOn("host-1", "host-2", "host-3")
 		c.awaitSpec(want)
-		c.awaitMovable()
-		c.requireConsistent(secrets)
 		assert.Equal(c.t, []string{"kept"}, c.marks())
-		assert.Equal(c.t, restored, c.k3sRunsOn("host-1", "host-2", "host-3"))
 	})
 	requireNoRequestForbidden(t, s.engine)
 }

@@ -1,0 +1,247 @@
+//go:build e2e && docker
+
+package e2e
+
+import (
+	"fmt"
+	"os"
+	"runtime"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/capk3s/capk3s/test/environment"
+)
+
+// upCluster is a cluster from "clusterctl k3s up", whose user has a clean clone, an SSH agent, and the aliases pi1 and so on.
+type upCluster struct {
+	*siteCluster
+	authorizedKeys string
+}
+
+func (s *dockerSuite) prepareUp(t *testing.T, hosts int) *upCluster {
+	t.Helper()
+	if os.Getenv(environment.CertManagerVariable) == "" {
+		t.Skip(environment.CertManagerVariable + " is not set")
+	}
+	site, files := s.startSite(t, hosts)
+	require.NoError(t, site.AddRoute(t.Context()))
+	user := s.release.NewUserWithClone(t, environment.HostedVariable+"=false", "KUBE_VIP_IMAGE="+environment.VirtualIPImage,
+		"HOME=$PWD", "XDG_CONFIG_HOME=$PWD/.config", "SSH_AUTH_SOCK=$PWD/agent", "PATH=$PWD/out/bin:$PATH")
+	// The shell's kubeconfig selects a different cluster, which the command must not use.
+	user.At = s.user.At
+	c := &upCluster{siteCluster: &siteCluster{site: site, dockerCluster: &dockerCluster{engine: s.engine, user: user, cluster: &cluster{
+		t: t, namespace: metav1.NamespaceDefault, name: "lab", controlPlaneName: "lab-control-plane", version: s.previous, existingHosts: true,
+	}}}}
+	config := "Host *\nUser admin\n"
+	for n := 1; n <= hosts; n++ {
+		config += fmt.Sprintf("Host pi%d\nHostName 192.0.2.1%[1]d\n", n)
+		host, err := s.engine.Container(t.Context(), fmt.Sprint("host-", n))
+		require.NoError(t, err)
+		host.CollectPodLogs(t.Context())
+		c.runOn(host.Name(), "chown -R admin /home/admin/.ssh")
+	}
+	c.pristine = c.inventory("host-1")
+	c.authorizedKeys = c.runOn("host-1", "cat /home/admin/.ssh/authorized_keys")
+	c.run(files + "mkdir .ssh; mv known_hosts .ssh; chmod 600 id_ed25519\n" + saveAs(".ssh/config", config) + `echo a long passphrase of the test >passphrase
+ssh-agent -a agent >agent.sh </dev/null; ssh-add id_ed25519; rm id_ed25519
+make up PLATFORMS=linux/` + runtime.GOARCH)
+	return c
+}
+
+// run runs commands in the clone, with the passphrase for each "up" and "down".
+func (c *upCluster) run(commands string) string {
+	c.t.Helper()
+	output := c.user.Run(c.t.(*testing.T), strings.NewReplacer(" up lab ", " up lab --passphrase-file=passphrase ", " down lab", " down lab --passphrase-file=passphrase").Replace(commands))
+	if strings.Contains(commands, "clusterctl k3s") {
+		c.t.Logf("%s\n%s", commands, output)
+	}
+	return output
+}
+
+// writeManifest saves the manifest of a command as lab.yaml, with the settings that the test's hosts need. The check of those hosts may
+// fail without them.
+func (c *upCluster) writeManifest(up, serverConfig, more string) {
+	c.t.Helper()
+	patches := kustomizePatch("KThreesControlPlane", "spec: {kthreesConfigSpec: {agentConfig: "+allowCgroupV1+
+		", serverConfig: {disableComponents: [traefik, metrics-server, local-storage]"+serverConfig+"}}}") +
+		kustomizePatch("KThreesConfigTemplate", "spec: {template: {spec: {agentConfig: "+allowCgroupV1+"}}}")
+	c.run(up + " --dry-run --version " + c.version + " >printed.yaml || test -s printed.yaml\n" +
+		saveAs("kustomization.yaml", "resources: [printed.yaml]\npatches:\n"+patches) + saveAs("more.yaml", "---\n"+more) + "kubectl kustomize | cat - more.yaml >lab.yaml")
+}
+
+// interrupt kills a command as soon as it has printed a step, once for each step.
+func (c *upCluster) interrupt(up string, steps ...string) {
+	c.t.Helper()
+	for _, step := range steps {
+		c.run(fmt.Sprintf(`: >up.log; setsid %s >up.log 2>&1 &
+until grep -q %q up.log; do kill -0 $! || { cat up.log; exit 1; }; sleep 0.05; done
+kill -s KILL -- -$! || true; cat up.log`, up, step))
+	}
+}
+
+// attach makes the user and the test use the cluster's own kubeconfig.
+func (c *upCluster) attach() {
+	c.t.Helper()
+	at, err := c.engine.Attach(c.name, []byte(c.run("cat lab.kubeconfig")))
+	require.NoError(c.t, err)
+	c.at = at
+	c.user.At = at
+	c.workload = nil
+	_, err = c.connect(c.t.Context())
+	require.NoError(c.t, err)
+	require.NoError(c.t, guard.Watch(c.t.Context(), at.Config))
+}
+
+// testOperations runs what the providers do to their own cluster, all of which must keep its Machines.
+func (c *upCluster) testOperations(t *testing.T, s *dockerSuite, want *clusterSpec) {
+	machines := c.machineUIDs()
+	c.scenario(t, "restart after the token Secret was deleted", func() {
+		token, runs := c.tokenSecret(), c.k3sRunsOn("host-1")
+		require.NoError(c.t, c.at.Client.Delete(c.t.Context(), token))
+		c.run("clusterctl rollout restart lab; clusterctl rollout status lab --timeout " + patience.String())
+		c.reconnect()
+		c.awaitSpec(*want)
+		assert.Equal(c.t, token.Data["value"], c.tokenSecret().Data["value"])
+		assert.NotEqual(c.t, runs, c.k3sRunsOn("host-1"))
+	})
+	s.upgradeScenario(t, c.dockerCluster, "upgrade", func() {
+		c.version, want.Version = s.current, s.current
+		c.run("clusterctl k3s upgrade lab --version " + s.current)
+		c.reconnect()
+		c.awaitSpec(*want)
+	})
+	c.scenario(t, "token rotation", func() {
+		previous := c.tokens()
+		c.rotateTokens()
+		assert.NotEqual(c.t, previous, c.tokens())
+		c.run("clusterctl k3s token verify lab")
+	})
+	assert.Equal(t, machines, c.machineUIDs())
+}
+
+func (c *upCluster) requireRemoved(hosts ...string) {
+	c.t.Helper()
+	c.run("echo y | clusterctl k3s down lab")
+	c.requirePristine(hosts...)
+	for _, host := range hosts {
+		assert.Equal(c.t, c.authorizedKeys, c.runOn(host, "cat /home/admin/.ssh/authorized_keys"), host)
+	}
+}
+
+// requireRecovered checks the cluster after a recovery from a snapshot that has only the mark "kept".
+func (c *upCluster) requireRecovered(want clusterSpec, token []byte) {
+	c.t.Helper()
+	c.attach()
+	c.awaitSpec(want)
+	assert.Equal(c.t, []string{"kept"}, c.marks())
+	assert.Equal(c.t, token, c.tokenSecret().Data["value"])
+	assert.NotContains(c.t, c.run("kubectl get nodes --output=jsonpath={..taints}; kubectl get clusters,mutatingwebhookconfigurations,validatingwebhookconfigurations --output=yaml"), "k3s-recovering")
+}
+
+// testUpOnOneHost interrupts a creation and a recovery at each step.
+func (s *dockerSuite) testUpOnOneHost(t *testing.T) {
+	c, want := s.prepareUp(t, 2), clusterSpec{Servers: 1, Version: s.previous}
+	const up = "clusterctl k3s up lab --servers pi1"
+	c.scenario(t, "an interruption at each step", func() {
+		c.writeManifest(up, "", "")
+		c.requirePristine("host-1")
+		c.interrupt(up+" -f lab.yaml", "Checked", "Wrote the cluster", "Copying", "Installing K3s", "Started the first server", "Installing cert-manager")
+		c.run(`setsid ` + up + ` >up.log 2>&1 &
+until kubectl --kubeconfig lab.kubeconfig get namespace capi-k3s-bootstrap-system >/dev/null 2>&1; do kill -0 $! || { cat up.log; exit 1; }; sleep 0.2; done
+kill -s KILL -- -$!`)
+		c.interrupt(up, "Waiting for the providers", "Handing the cluster over", "Waiting for all hosts")
+		assert.Contains(c.t, c.run(up), "Snapshots stay on the servers")
+		assert.Equal(c.t, "2\n", c.run("ls lab-*.age | wc -l"))
+		c.attach()
+		c.awaitSpec(want)
+		assert.Equal(c.t, c.controlPlane().UID, metav1.GetControllerOf(c.tokenSecret()).UID)
+	})
+	c.scenario(t, "the guards", func() {
+		assert.Contains(c.t, c.run("! kubectl delete cluster lab"), "manages itself")
+		assert.Contains(c.t, c.run("! kubectl delete kthreescontrolplanes --all"), "manages itself")
+		assert.Contains(c.t, c.run("! "+up+" --snapshot /etc/passwd --erase-hosts"), "a server responds")
+	})
+	c.scenario(t, "a new worker", func() {
+		c.run("clusterctl k3s up lab --workers pi2")
+		want.Workers = 1
+		c.awaitSpec(want)
+	})
+	c.scenario(t, "recovery from a file on the same host", func() {
+		// The providers of the snapshot run on the worker.
+		c.run(`kubectl cordon --selector=node-role.kubernetes.io/etcd; kubectl delete pods --all-namespaces --selector=cluster.x-k8s.io/provider
+kubectl wait deployments --all-namespaces --selector=cluster.x-k8s.io/provider --for=condition=Available --timeout=5m`)
+		c.mark("kept")
+		c.runOn("host-1", "k3s etcd-snapshot save --name=manual --etcd-snapshot-compress")
+		c.run("docker exec host-1 sh -c 'cat /var/lib/rancher/k3s/server/db/snapshots/manual-*' >snapshot")
+		c.mark("lost")
+		token, worker := c.tokenSecret().Data["value"], c.onlyWorker().Spec.ProviderID
+		c.runOn("host-1", "systemctl stop k3s")
+
+		const recovery = up + " --workers pi2 --snapshot snapshot"
+		assert.Contains(c.t, c.run("! "+up), "does not respond")
+		assert.Contains(c.t, c.run("! "+recovery), "may be newer than the snapshot, including their volumes: pi1.")
+		c.interrupt(recovery+" --erase-hosts", "Wrote the cluster", "Stopping K3s", "Erasing", "Installing K3s", "Deleting the stale", "Starting K3s", "Handing the cluster over")
+		c.run(recovery + " --erase-hosts")
+		c.requireRecovered(want, token)
+		assert.Equal(c.t, worker, c.onlyWorker().Spec.ProviderID)
+
+		runs := c.k3sRunsOn("host-1")
+		assert.Contains(c.t, c.run(recovery+" --erase-hosts"), "already recovered")
+		assert.Equal(c.t, runs, c.k3sRunsOn("host-1"))
+	})
+	c.scenario(t, "a newer build", func() {
+		const images = "kubectl get deployments --all-namespaces --output=jsonpath={..image}"
+		before := c.run(images)
+		c.run("echo 'func init() { _ = os.Getenv(\"NEWER\") }' >>main.go; make up PLATFORMS=linux/" + runtime.GOARCH)
+		assert.Contains(c.t, c.run(up+" --workers pi2"), "Upgrading the K3s providers")
+		assert.NotEqual(c.t, before, c.run(images))
+	})
+	c.testOperations(t, s, &want)
+	c.scenario(t, "down", func() { c.requireRemoved("host-1", "host-2") })
+	requireNoRequestForbidden(t, s.engine)
+}
+
+// testUpOnThreeHosts follows docs/self-management.md, and recovers on one previous server and two new ones.
+func (s *dockerSuite) testUpOnThreeHosts(t *testing.T) {
+	store, err := here.StartS3(t.Context(), 9000, true)
+	require.NoError(t, err)
+	t.Cleanup(store.Stop)
+	c, want := s.prepareUp(t, 5), clusterSpec{Servers: 3, Workers: 1, Version: s.previous}
+	const up = "clusterctl k3s up lab --servers pi1,pi2,pi3 --workers pi4"
+	c.scenario(t, "creation", func() {
+		s3 := fmt.Sprintf(", etcdSnapshots: {s3: {bucket: %s, endpoint: %q, secret: {name: bucket}}}", environment.S3Bucket, store.Endpoint)
+		c.writeManifest(up+" --endpoint 192.0.2.10", s3, "apiVersion: v1\nkind: Secret\nmetadata: {name: bucket}\nstringData: "+toJSON(c.t.(*testing.T), map[string]string{
+			"etcd-s3-access-key": store.AccessKey, "etcd-s3-secret-key": store.SecretKey, "etcd-s3-endpoint-ca": string(store.CA),
+		})+"\n")
+		assert.Contains(c.t, c.run(up+" -f lab.yaml"), "Snapshots are uploaded to the bucket")
+		c.attach()
+		c.awaitSpec(want)
+	})
+	c.testOperations(t, s, &want)
+	c.scenario(t, "recovery from the bucket", func() {
+		c.run(up)
+		c.mark("kept")
+		snapshot, token := c.saveSnapshot(), c.tokenSecret().Data["value"]
+		c.mark("lost")
+		// The first server is gone, the second is reinstalled, and the third still has its data.
+		c.docker("kill", "host-1")
+		c.runOn("host-2", "sh /var/lib/cluster-api-k3s/cleanup.sh --force; rm -r /var/lib/cluster-api-k3s-up")
+		c.runOn("host-3", "systemctl stop k3s")
+		recovery := readSection(c.t, "self-management.md", "Recover from the loss of all servers").sh[0]
+		recovery = strings.NewReplacer("pi1,pi2,pi3", "pi3,pi2,pi5", "SNAPSHOT", snapshot+" --erase-hosts").Replace(recovery)
+		assert.Contains(c.t, c.run(recovery), "host pi1 leaves the cluster")
+		c.requireRecovered(want, token)
+	})
+	c.scenario(t, "the providers start on a cleaned host", func() {
+		assert.Contains(c.t, c.runOn("host-3", "k3s ctr images list | grep localhost/capk3s"), "io.cri-containerd.pinned=pinned")
+		c.run(`kubectl cordon --selector='infrastructure.cluster.x-k8s.io/k3s-host!=pi3'
+kubectl delete pods --all-namespaces --selector='cluster.x-k8s.io/provider in (bootstrap-k3s,control-plane-k3s,infrastructure-k3s)'
+kubectl wait pods --all-namespaces --selector=cluster.x-k8s.io/provider --for=condition=Ready --timeout=5m`)
+	})
+	c.scenario(t, "down", func() { c.requireRemoved("host-2", "host-3", "host-4", "host-5") })
+	requireNoRequestForbidden(t, s.engine)
+}
