@@ -72,6 +72,10 @@ func TestHosted_EveryCommandWorksOrSaysThatItDoesNotApply(t *testing.T) {
 		assert.Contains(t, r.err, row.instead, line)
 		assert.Empty(t, r.out, line)
 	}
+	for _, command := range []string{"up", "down"} {
+		covered[command] = true
+		assert.Contains(t, h.run(t, command, "c").err, "uses no management cluster")
+	}
 	assert.ElementsMatch(t, plugin.LeafCommands(), slices.Collect(maps.Keys(covered)))
 
 	env.Refresh(t, h.hosted)
