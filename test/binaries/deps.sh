@@ -9,8 +9,8 @@ needed="ip:iproute2 bwrap:bubblewrap nsenter:util-linux cloud-init:cloud-init"
 [ "$1" = demo ] || needed="$needed jq:jq"
 case $1 in
 demo*) ;;
-# The tests of the node tasks check their scripts and units.
-*) needed="$needed openssl:openssl curl:curl wget:wget shellcheck:shellcheck busybox:busybox systemd-analyze:systemd" ;;
+# The tests of the node tasks check their scripts and units. The plugin resolves host aliases with ssh.
+*) needed="$needed openssl:openssl curl:curl wget:wget shellcheck:shellcheck busybox:busybox systemd-analyze:systemd ssh:openssh-client" ;;
 esac
 [ "$1" != docker ] || needed="$needed mmdebstrap:mmdebstrap iptables:iptables setpriv:util-linux"
 
