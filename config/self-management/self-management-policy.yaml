@@ -15,15 +15,24 @@ spec:
   variables:
   - name: resource
     expression: request.resource.resource
-  - name: isOwn
+  - name: isOwnNamespace
+    expression: variables.resource == "namespaces" && oldObject.metadata.name == "${CLUSTER_NAMESPACE:=default}"
+  - name: isNeededCRD
     expression: >-
-      variables.resource == "namespaces" ? oldObject.metadata.name == "${CLUSTER_NAMESPACE:=default}" :
-      variables.resource == "customresourcedefinitions" ? oldObject.spec.names.kind in ["Cluster", "Machine", "KThreesControlPlane"] &&
-      oldObject.spec.group.endsWith("cluster.x-k8s.io") :
-      oldObject.metadata.namespace != "${CLUSTER_NAMESPACE:=default}" ? false :
-      variables.resource == "clusters" ? oldObject.metadata.name == "${CLUSTER_NAME}" :
+      variables.resource == "customresourcedefinitions" && oldObject.spec.group.endsWith("cluster.x-k8s.io") &&
+      oldObject.spec.names.kind in ["Cluster", "Machine", "KThreesControlPlane"]
+  - name: inOwnNamespace
+    expression: oldObject.metadata.?namespace.orValue("") == "${CLUSTER_NAMESPACE:=default}"
+  - name: isOwnCluster
+    expression: variables.resource == "clusters" && variables.inOwnNamespace && oldObject.metadata.name == "${CLUSTER_NAME}"
+  - name: belongsToCluster
+    expression: >-
       oldObject.metadata.?labels["cluster.x-k8s.io/cluster-name"].orValue("") == "${CLUSTER_NAME}" ||
       oldObject.metadata.?ownerReferences.orValue([]).exists(owner, owner.kind == "Cluster" && owner.name == "${CLUSTER_NAME}")
+  - name: isOwnControlPlane
+    expression: variables.resource == "kthreescontrolplanes" && variables.inOwnNamespace && variables.belongsToCluster
+  - name: isOwn
+    expression: variables.isOwnNamespace || variables.isNeededCRD || variables.isOwnCluster || variables.isOwnControlPlane
   - name: isMoved
     expression: oldObject.metadata.?annotations["clusterctl.cluster.x-k8s.io/delete-for-move"].hasValue()
   validations:

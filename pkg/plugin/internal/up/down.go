@@ -110,7 +110,8 @@ func (t *teardown) down(ctx context.Context, confirm func() error) (*removal, er
 // isOwn also accepts a claim that an unfinished recovery has released.
 func (t *teardown) isOwn(h *host) bool {
 	recorded := claim.Of(named(t.blueprint.hosts, h.name)).ID
-	return h.belongsTo(t.blueprint) || recorded != "" && recorded == h.report.Claim
+	isRecorded := recorded != "" && recorded == h.report.Claim
+	return isRecorded || h.belongsTo(t.blueprint)
 }
 
 func (t *teardown) clean(ctx context.Context, h *host, erase bool, key string) error {

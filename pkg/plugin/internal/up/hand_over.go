@@ -98,10 +98,11 @@ func (r *run) countHosts(existing []infrav1.KThreesSSHHost) (map[string]int, err
 	for _, object := range existing {
 		h := r.host(object.Name)
 		alias := slices.IndexFunc(r.hosts, func(other *host) bool { return other != h && other.spec.Address == object.Spec.Address })
+		wasServer := object.Spec.Pool == b.serverPool()
 		switch {
 		case alias >= 0:
 			return nil, fmt.Errorf("host %s is already in the cluster as %s: use that name", r.hosts[alias].name, object.Name)
-		case h != nil && (h.spec.Address != object.Spec.Address || h.server != (object.Spec.Pool == b.serverPool())):
+		case h != nil && (h.spec.Address != object.Spec.Address || h.server != wasServer):
 			return nil, fmt.Errorf("host %s is already in pool %s with the address %s, which this command does not change", h.name, object.Spec.Pool, object.Spec.Address)
 		case h != nil || object.Status.State == infrav1.HostClaimed:
 			inUse[object.Spec.Pool]++

@@ -103,11 +103,15 @@ func (r *run) load(ctx context.Context) error {
 	default:
 		r.blueprint, err = r.readBackup(ctx, file)
 	}
-	if err == nil && newest != "" && r.backupFile != "" && (!r.blueprint.unfinished() || r.beginsRecovery()) {
-		r.blueprint, err = r.readBackup(ctx, r.backupFile)
-	}
 	if err != nil {
 		return err
+	}
+	hasTwoBackups := newest != "" && r.backupFile != ""
+	resumes := r.blueprint.unfinished() && !r.beginsRecovery()
+	if hasTwoBackups && !resumes {
+		if r.blueprint, err = r.readBackup(ctx, r.backupFile); err != nil {
+			return err
+		}
 	}
 	return cmp.Or(r.checkKubeconfigFile(r.blueprint), r.checkContinuation())
 }
@@ -172,10 +176,11 @@ func (r *run) checkHost(h *host) error {
 	b := r.blueprint
 	// On a running cluster, a claim can be newer than the backup, and its host may not have the CA yet.
 	mayBeNewer := !r.isNew() && !r.beginsRecovery() && named(b.hosts, h.name) != nil && len(h.serverCA) == 0
+	mayBeOwn := h.belongsTo(b) || r.isReleased(h) || mayBeNewer
 	switch {
 	case h.report.Claim == "" && h.report.Failure != "":
 		return errors.New(h.report.Failure)
-	case h.report.Claim != "" && !h.belongsTo(b) && !mayBeNewer && !r.isReleased(h):
+	case h.report.Claim != "" && !mayBeOwn:
 		return fmt.Errorf("it has the data of machine %s. To continue with that cluster, use its backup. To erase the host, see "+
 			"https://github.com/capk3s/capk3s/blob/main/docs/ssh.md#free-a-host", h.owner())
 	case h.report.CgroupV1 && h.server && k3srelease.NeedsCgroupV2(b.controlPlane.Spec.Version, b.serverSpec()):
