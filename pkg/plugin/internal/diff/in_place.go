@@ -42,7 +42,8 @@ func (c *comparison) compareInPlace(ctx context.Context, o *objectDiff, changed 
 	// Without a change of rotateCAsAfter, only a restore remains. A restore replaces the servers with every strategy.
 	restore := outdated.Requests(changed, changed, c.now)
 	rotatesInPlace := !mayReplace && len(ofAll) > len(restore)
-	replacesAll := len(restore) > 0 || mayReplace && len(ofAll) > 0
+	rotatesByReplacement := mayReplace && len(ofAll) > len(restore)
+	replacesAll := len(restore) > 0 || rotatesByReplacement
 	record := initialization.Parse(c.KThrees()).Record
 	for i := range servers {
 		if !servers[i].DeletionTimestamp.IsZero() {

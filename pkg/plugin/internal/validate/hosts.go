@@ -87,7 +87,9 @@ func (o *object) checkHost(ctx context.Context) error {
 			o.report(invalid, "spec", problem.Message)
 		}
 	}
-	if sshclient.IsLocal(address) || strings.HasPrefix(address, "localhost:") && secret != nil && proxy == "" {
+	// Behind a proxy, localhost is the proxy's own host.
+	dialsLocalhost := strings.HasPrefix(address, "localhost:") && secret != nil && proxy == ""
+	if sshclient.IsLocal(address) || dialsLocalhost {
 		o.report(invalid, "spec.address", "the operator refuses loopback and link-local addresses. Use an address that it can reach")
 	}
 	o.checkUniqueAddress(host, hostLocation{filepath.Dir(o.Source.File), host.Namespace, proxy, address}, secret != nil)
