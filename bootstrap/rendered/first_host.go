@@ -10,6 +10,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
+	"github.com/capk3s/capk3s/bootstrap/internal/existinghost"
 	"github.com/capk3s/capk3s/bootstrap/internal/nodeconfig"
 	"github.com/capk3s/capk3s/bootstrap/internal/userdata"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
@@ -62,4 +63,20 @@ func ForFirstHost(
 	m.BackdatePasswords = len(history.ByHash) > 1
 	m.ExistingHost = &bootdata.Claim{Kind: infrav1.MachineKind, Namespace: key.Namespace, Name: config.Name, NotBefore: node.ValidFrom()}
 	return userdata.Render(&config.Spec, m)
+}
+
+// HostChecks returns shell code with the checks that the bootstrap of a KThreesSSHMachine runs before it installs K3s, except that of
+// the virtual IP.
+//
+// It is exported for the plugin, and is not a supported API.
+func HostChecks(spec *bootstrapv1.KThreesConfigSpec, version string, server bool) (string, error) {
+	role := bootdata.Worker
+	if server {
+		role = bootdata.JoiningServer
+	}
+	m, err := assemble(role, spec, version)
+	if err != nil {
+		return "", err
+	}
+	return existinghost.Checks(spec, m), nil
 }

@@ -232,8 +232,11 @@ func (s *dockerSuite) testUpOnThreeHosts(t *testing.T) {
 		c.runOn("host-2", "sh /var/lib/cluster-api-k3s/cleanup.sh --force; rm -r /var/lib/cluster-api-k3s-up")
 		c.runOn("host-3", "systemctl stop k3s")
 		recovery := readSection(c.t, "self-management.md", "Recover from the loss of all servers").sh[0]
-		recovery = strings.NewReplacer("pi1,pi2,pi3", "pi3,pi2,pi5", "SNAPSHOT", snapshot+" --erase-hosts").Replace(recovery)
-		assert.Contains(c.t, c.run(recovery), "host pi1 leaves the cluster")
+		recovery = strings.Replace(strings.TrimSpace(recovery), "pi1,pi2,pi3", "pi3,pi2,pi5", 1) + " --erase-hosts"
+		c.interrupt(strings.Replace(recovery, "SNAPSHOT", "mistyped", 1), "The restore failed")
+		assert.Contains(c.t, c.run("cat up.log"), "host pi1 leaves the cluster")
+		c.runOn("host-3", "test -e /var/lib/rancher/k3s/server/db/etcd/member")
+		c.run(strings.Replace(recovery, "SNAPSHOT", snapshot, 1))
 		c.requireRecovered(want, token)
 	})
 	c.scenario(t, "the providers start on a cleaned host", func() {

@@ -16,8 +16,26 @@ import (
 //go:embed check.sh
 var checkFunctions string
 
-// checkFile returns the script with which the bootstrap checks a host for this machine. config includes the drop-in files.
-func checkFile(spec *bootstrapv1.KThreesConfigSpec, m bootdata.Machine, config k3s.Config) bootdata.File {
+// checkFile returns the script with which the bootstrap checks a host for this machine.
+func checkFile(spec *bootstrapv1.KThreesConfigSpec, m bootdata.Machine) bootdata.File {
+	script := "machine=any\n" + settings(m) + hostscript.Common + hostscript.Preflight + `
+# After an earlier attempt, K3s itself has the ports and the virtual IP.
+[ -z "$(first_service)" ] || exit 0
+exec >"$state/unfit" 2>&1
+` + Checks(spec, m)
+	switch m.Role {
+	case bootdata.FirstServer:
+		script += "check_virtual_ip first\n"
+	case bootdata.JoiningServer, bootdata.RestoredServer:
+		script += "check_virtual_ip joining\n"
+	}
+	return bootdata.SecretFile(bootdata.Dir+"/check.sh", []byte(script))
+}
+
+// Checks returns shell code that fails if a host without K3s does not suit the machine. It changes nothing, and needs the functions of
+// package hostscript.
+func Checks(spec *bootstrapv1.KThreesConfigSpec, m bootdata.Machine) string {
+	config := m.Config.WithDropIns(spec)
 	var checks []string
 	add := func(words ...string) { checks = append(checks, hostscript.Words(words...)) }
 	environment := m.Install.Environment
@@ -42,14 +60,7 @@ func checkFile(spec *bootstrapv1.KThreesConfigSpec, m bootdata.Machine, config k
 	if m.Role != bootdata.Worker && hasKubelet && cmp.Or(config.Effective("flannel-backend"), "vxlan") == "vxlan" {
 		add("require_free_vxlan_port")
 	}
-	switch m.Role {
-	case bootdata.FirstServer:
-		add("check_virtual_ip", "first")
-	case bootdata.JoiningServer, bootdata.RestoredServer:
-		add("check_virtual_ip", "joining")
-	}
-	header := "machine=any\n" + settings(m) + hostscript.Common + hostscript.Preflight + checkFunctions
-	return bootdata.SecretFile(bootdata.Dir+"/check.sh", []byte(header+strings.Join(checks, "\n")+"\n"))
+	return settings(m) + checkFunctions + strings.Join(checks, "\n") + "\n"
 }
 
 // freePercent returns the share of a disk below which the kubelet evicts Pods, or "0" if the spec sets its own thresholds.

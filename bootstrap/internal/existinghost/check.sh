@@ -1,9 +1,5 @@
 # Checks that depend on the spec. They run after preK3sCommands, which may repair a host, and before K3s is installed.
 
-# After an earlier attempt, K3s itself has the ports and the virtual IP.
-[ -z "$(first_service)" ] || exit 0
-exec >"$state/unfit" 2>&1
-
 require_downloader() {
 	command -v curl >/dev/null || command -v wget >/dev/null || fail "the host has neither curl nor wget to download K3s. Install curl"
 	command -v sha256sum >/dev/null || fail "the host has no sha256sum to verify K3s. Install it"

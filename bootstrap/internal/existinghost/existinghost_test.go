@@ -220,5 +220,5 @@ func TestScripts_PassShellcheck(t *testing.T) {
 		taskhost.Shellcheck(t, hostscript.Common+script(machine("a"), bootdata.Plan{Command: []string{"true"}}, steps))
 	}
 	taskhost.Shellcheck(t, h.Read(state+"/cleanup.sh"))
-	taskhost.Shellcheck(t, "# shellcheck disable=SC2034\n"+string(checkFile(&bootstrapv1.KThreesConfigSpec{}, sshMachine(), k3s.Config{}).Content))
+	taskhost.Shellcheck(t, "# shellcheck disable=SC2034\n"+string(checkFile(&bootstrapv1.KThreesConfigSpec{}, sshMachine()).Content))
 }

@@ -23,7 +23,7 @@ func forSSHMachine(spec *bootstrapv1.KThreesConfigSpec, m bootdata.Machine, plan
 		return nil, errors.New("agentConfig: a KThreesSSHMachine sets the Node's name and provider ID. Remove nodeName, withNodeID and providerID, " +
 			"also from kubeletArgs and drop-in files")
 	}
-	plan.Files = append(plan.Files, checkFile(spec, m, config))
+	plan.Files = append(plan.Files, checkFile(spec, m))
 	begin := hostscript.Words("begin", settings(m))
 	return []byte(hostscript.Marker + settings(m) + hostscript.Common + script(m, plan, sshMachineSteps, begin)), nil
 }

@@ -39,6 +39,9 @@ func Inspect(host *infrav1.KThreesSSHHost, now time.Time) string {
 	return script("none", append([]string{"inspect"}, requirements(host, now)...)...)
 }
 
+// Check runs further checks, which may use the functions of package hostscript.
+func Check(checks string) string { return script("none", "true") + "\n" + checks }
+
 // Claim writes a claim if [Inspect] passes.
 func Claim(host *infrav1.KThreesSSHHost, c claim.Claim, now time.Time) string {
 	return script(c.ID, append([]string{"claim", host.Namespace + "/" + c.Machine, encode(cleanup(c.ID))}, requirements(host, now)...)...)

@@ -37,6 +37,9 @@ type blueprint struct {
 	workers    *clusterv1.MachineDeployment
 	workerPool string
 
+	// workerSpec is nil if the objects lack the workers' KThreesConfigTemplate.
+	workerSpec *bootstrapv1.KThreesConfigSpec
+
 	hosts       []*infrav1.KThreesSSHHost
 	machines    []*clusterv1.Machine
 	sshMachines []*infrav1.KThreesSSHMachine
@@ -55,11 +58,12 @@ func newBlueprint(o objects, name string) (*blueprint, error) {
 }
 
 func (b *blueprint) reload() error {
-	var errs [8]error
+	var errs [9]error
 	var clusters []*clusterv1.Cluster
 	var controlPlanes []*controlplanev1.KThreesControlPlane
 	var templates []*infrav1.KThreesSSHMachineTemplate
 	var deployments []*clusterv1.MachineDeployment
+	var configs []*bootstrapv1.KThreesConfigTemplate
 	clusters, errs[0] = decodeAll[clusterv1.Cluster](b.objects)
 	controlPlanes, errs[1] = decodeAll[controlplanev1.KThreesControlPlane](b.objects)
 	templates, errs[2] = decodeAll[infrav1.KThreesSSHMachineTemplate](b.objects)
@@ -68,6 +72,7 @@ func (b *blueprint) reload() error {
 	b.machines, errs[5] = decodeAll[clusterv1.Machine](b.objects)
 	b.sshMachines, errs[6] = decodeAll[infrav1.KThreesSSHMachine](b.objects)
 	b.secrets, errs[7] = decodeAll[corev1.Secret](b.objects)
+	configs, errs[8] = decodeAll[bootstrapv1.KThreesConfigTemplate](b.objects)
 	if err := cmp.Or(errs[:]...); err != nil {
 		return err
 	}
@@ -89,15 +94,16 @@ func (b *blueprint) reload() error {
 	if b.serverTemplate = named(templates, b.controlPlane.Spec.MachineTemplate.Spec.InfrastructureRef.Name); b.serverTemplate == nil {
 		return errors.New("it lacks a KThreesSSHMachineTemplate for the servers")
 	}
-	b.findWorkers(deployments, templates)
+	b.findWorkers(deployments, templates, configs)
 	var err error
 	b.record, err = initialization.RecordOf(b.controlPlane)
 	return err
 }
 
 // findWorkers selects the only MachineDeployment, or else the one that has the flavor's name.
-func (b *blueprint) findWorkers(deployments []*clusterv1.MachineDeployment, templates []*infrav1.KThreesSSHMachineTemplate) {
+func (b *blueprint) findWorkers(deployments []*clusterv1.MachineDeployment, templates []*infrav1.KThreesSSHMachineTemplate, configs []*bootstrapv1.KThreesConfigTemplate) {
 	b.workers = nil
+	b.workerSpec = nil
 	candidate := named(deployments, b.cluster.Name+"-md-0")
 	if len(deployments) == 1 {
 		candidate = deployments[0]
@@ -108,6 +114,9 @@ func (b *blueprint) findWorkers(deployments []*clusterv1.MachineDeployment, temp
 	if template := named(templates, candidate.Spec.Template.Spec.InfrastructureRef.Name); template != nil {
 		b.workers = candidate
 		b.workerPool = template.Spec.Template.Spec.Pool
+	}
+	if config := named(configs, candidate.Spec.Template.Spec.Bootstrap.ConfigRef.Name); config != nil {
+		b.workerSpec = &config.Spec.Template.Spec
 	}
 }
 

@@ -131,7 +131,8 @@ func (r *run) bootstrap(ctx context.Context, machine *infrav1.KThreesSSHMachine,
 		return fmt.Errorf("it could not be claimed: %s", cmp.Or(h.report.Failure, "it has the data of machine "+h.owner()))
 	}
 	r.progress.say(h.name, "Installing K3s %s", b.controlPlane.Spec.Version)
-	if err := h.runJob(ctx, id, hostops.BootstrapJob, hostops.Bootstrap(object, id, b.data(machine.Name, dataKey), "")); err != nil {
+	start := hostops.Bootstrap(object, id, b.data(machine.Name, dataKey), "")
+	if err := h.runJob(ctx, id, hostops.BootstrapJob, start, func() { r.reportFailedRestore(ctx, h) }); err != nil {
 		return err
 	}
 	if !h.report.Bootstrapped {
@@ -143,6 +144,9 @@ func (r *run) bootstrap(ctx context.Context, machine *infrav1.KThreesSSHMachine,
 
 // openCluster writes the kubeconfig unless it exists, and waits until it works.
 func (r *run) openCluster(ctx context.Context) (err error) {
+	if r.client != nil {
+		return nil
+	}
 	b, file := r.blueprint, r.kubeconfigFile()
 	if !fileExists(file) {
 		content, err := b.kubeconfig(ctx)

@@ -291,8 +291,8 @@ func (s *site) join(n int, serverCA []byte) {
 }
 
 // snapshotOf returns a file with the key that K3s derives from a token, and with etcd's checksum.
-func snapshotOf(token []byte) string {
-	content := strings.Repeat("\x00", 1<<20-5) + "/bootstrap/" + k3s.TokenHash(string(token))
+func snapshotOf(token []byte, data ...string) string {
+	content := strings.Join(data, "") + strings.Repeat("\x00", 1<<20-5) + "/bootstrap/" + k3s.TokenHash(string(token))
 	sum := sha256.Sum256([]byte(content))
 	return content + string(sum[:])
 }

@@ -109,10 +109,11 @@ func (h *host) operate(ctx context.Context, script string) error {
 	return nil
 }
 
-// runJob runs a script that starts a job of the provider, and waits for the end of that job.
-func (h *host) runJob(ctx context.Context, id string, job hostops.Job, start string) error {
+// runJob runs a script that starts a job of the provider, and waits for the end of that job. It calls meanwhile at each poll.
+func (h *host) runJob(ctx context.Context, id string, job hostops.Job, start string, meanwhile func()) error {
 	err := h.operate(ctx, start)
 	for err == nil && h.report.Running {
+		meanwhile()
 		err = h.operate(ctx, hostops.Watch(id, job))
 	}
 	return err
@@ -120,7 +121,7 @@ func (h *host) runJob(ctx context.Context, id string, job hostops.Job, start str
 
 // erase runs the provider's cleanup, which does nothing unless the host has the claim.
 func (h *host) erase(ctx context.Context, id string) error {
-	if err := h.runJob(ctx, id, hostops.CleanupJob, hostops.Cleanup(id)); err != nil || h.report.Claim != id {
+	if err := h.runJob(ctx, id, hostops.CleanupJob, hostops.Cleanup(id), func() {}); err != nil || h.report.Claim != id {
 		return err
 	}
 	return fmt.Errorf("the cleanup failed: %s", cmp.Or(h.report.Failure, "it was interrupted"))

@@ -141,6 +141,11 @@ start_k3s() {
 	! has_claim "$1" || each_service start_unit start_script
 }
 
+# check_restore does not report the log's text, which may have secrets.
+check_restore() {
+	! grep -qs 'level=fatal' /run/k3s-restore.log || report failed
+}
+
 # end_recovery DROP-IN
 end_recovery() {
 	rm -f "$1" "$own"/snapshot-*

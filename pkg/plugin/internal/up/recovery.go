@@ -27,8 +27,11 @@ import (
 
 // checkRecovered handles --snapshot while the cluster responds. It returns nil only if the cluster was recovered from that snapshot.
 func (r *run) checkRecovered(endpoint k3s.Endpoint) error {
-	b := r.blueprint
-	if b.record != nil && !b.unfinished() && b.record.Restore != nil && b.record.Restore.Snapshot == r.source.onHost {
+	var last initialization.Restore
+	if record := r.blueprint.record; record != nil && record.Restore != nil {
+		last = *record.Restore
+	}
+	if last.Result == initialization.RestoreCompleted && last.Snapshot == r.source.onHost {
 		r.progress.say(r.name, "The cluster was already recovered from this snapshot")
 		return nil
 	}
@@ -51,14 +54,25 @@ func (r *run) planRecovery(ctx context.Context) error {
 	}
 	first := firstServer{snapshot: r.source.onHost, previous: r.omittedHosts()}
 	record := &initialization.Record{FirstTime: b.record.FirstTime, Network: b.record.Network, Certificates: b.record.Certificates}
+	preferred := r.hostForRestore()
 	r.dropLostObjects()
 	if err := errors.Join(r.assignHosts(), r.releaseClaims(erased), b.addSSHSecrets(r.hosts)); err != nil {
 		return err
 	}
-	// An unused host costs no data if the snapshot does not work.
-	unused := slices.IndexFunc(r.hosts, func(h *host) bool { return h.server && h.report.Claim == "" })
-	first.host = r.firstHost(r.hosts[max(0, unused)]).name
+	first.host = r.firstHost(preferred).name
 	return b.addFirstServer(ctx, first, record)
+}
+
+// hostForRestore returns the server that loses the least data if the snapshot does not work. The host of an earlier attempt comes
+// first, because only its cleanup ends a bootstrap that may still restore the earlier snapshot.
+func (r *run) hostForRestore() *host {
+	if r.blueprint.snapshot() != "" {
+		if _, attempted := r.first(); attempted != nil && attempted.server {
+			return attempted
+		}
+	}
+	unused := slices.IndexFunc(r.hosts, func(h *host) bool { return h.server && h.report.Claim == "" })
+	return r.hosts[max(0, unused)]
 }
 
 func namesOf(hosts []*host) string {
@@ -169,4 +183,16 @@ func (r *run) clearTheWay(ctx context.Context, first *host) error {
 		r.progress.say(h.name, "Erasing the previous server")
 		return h.erase(ctx, h.report.Claim)
 	})
+}
+
+// reportFailedRestore tells the user about a failed attempt, which the bootstrap would repeat silently for 15 minutes.
+func (r *run) reportFailedRestore(ctx context.Context, h *host) {
+	if r.blueprint.snapshot() == "" {
+		return
+	}
+	// The caller's next poll reports a lost connection.
+	if reported, _ := h.call(ctx, "check_restore"); reported["failed"] != nil {
+		r.progress.say(h.name, "The restore failed, and the host keeps trying. Its /run/k3s-restore.log has the cause. To use a different snapshot, "+
+			"interrupt the command, and run it again")
+	}
 }

@@ -82,3 +82,22 @@ func TestUp_RecoversOnlyWithConsentAndErasesOneHostFirst(t *testing.T) {
 	assert.Contains(t, s.up(recovery), "already recovered")
 	assert.Equal(t, files, s.hostFiles())
 }
+
+func TestUp_RepeatsARecoveryOnTheHostOfTheEarlierAttempt(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 3)
+	s.up("-f ./lab.yaml --servers pi1")
+	token, previousClaim := s.secret("lab-token")["value"], s.hosts[0].Read(claimFile)
+	s.write("first", snapshotOf(token))
+	s.write("second", snapshotOf(token, "different data"))
+	s.running.Store(false)
+	restore := func(snapshot string) string {
+		output, err := s.upUntil("--servers pi1,pi2,pi3 --erase-hosts --snapshot ./"+snapshot, "Deleting the stale objects")
+		require.ErrorContains(t, err, "interrupted", output)
+		s.running.Store(false)
+		return s.hosts[1].Read(claimFile)
+	}
+	assert.NotEqual(t, restore("first"), restore("second"))
+	assert.Equal(t, previousClaim, s.hosts[0].Read(claimFile))
+	assert.NoFileExists(t, s.hosts[2].Path(claimFile))
+}

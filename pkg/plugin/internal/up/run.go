@@ -8,8 +8,6 @@ import (
 	"io"
 	"slices"
 
-	"github.com/capk3s/capk3s/internal/existinghosts"
-	"github.com/capk3s/capk3s/internal/spec/k3srelease"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/hosts"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
@@ -32,7 +30,7 @@ type run struct {
 // up changes nothing until all checks have passed, and no host until the backup is written.
 func (r *run) up(ctx context.Context) (*result, error) {
 	for _, step := range []func(context.Context) error{
-		r.resolveHosts, r.load, r.checkTools, r.checkHosts, r.plan,
+		r.resolveHosts, r.load, r.checkTools, r.checkHosts, r.plan, r.checkConflicts,
 		r.prepareHosts, r.startFirstServer, r.openCluster, r.removeStaleObjects, r.installProviders, r.handOver, r.addHosts, r.awaitCluster,
 	} {
 		if err := step(ctx); err != nil {
@@ -141,55 +139,6 @@ func (r *run) checkContinuation() error {
 		}
 	}
 	return nil
-}
-
-// checkHosts reports the problems of all hosts at once.
-func (r *run) checkHosts(ctx context.Context) error {
-	b := r.blueprint
-	err := onEach(r.hosts, func(h *host) error {
-		if listed := named(b.hosts, h.name); listed != nil && listed.Spec.Address == h.spec.Address {
-			h.spec.NodeIPs = listed.Spec.NodeIPs
-		}
-		if err := h.inspect(ctx); err != nil {
-			return err
-		}
-		if err := r.checkHost(h); err != nil {
-			return err
-		}
-		r.progress.say(h.name, "Checked %s (%s)", h.spec.Address, h.architecture)
-		return nil
-	})
-	for i, h := range r.hosts {
-		for _, earlier := range r.hosts[:i] {
-			if name := h.report.HostName; name != "" && name == earlier.report.HostName {
-				err = errors.Join(err, fmt.Errorf("host %s: it has the same host name as %s. Name each host once, and give each its own host name", h.name, earlier.name))
-			}
-		}
-	}
-	if err != nil {
-		return fmt.Errorf("nothing was changed, because not all hosts can be used:\n%w", err)
-	}
-	return nil
-}
-
-func (r *run) checkHost(h *host) error {
-	b := r.blueprint
-	// On a running cluster, a claim can be newer than the backup, and its host may not have the CA yet.
-	mayBeNewer := !r.isNew() && !r.beginsRecovery() && named(b.hosts, h.name) != nil && len(h.serverCA) == 0
-	mayBeOwn := h.belongsTo(b) || r.isReleased(h) || mayBeNewer
-	switch {
-	case h.report.Claim == "" && h.report.Failure != "":
-		return errors.New(h.report.Failure)
-	case h.report.Claim != "" && !mayBeOwn:
-		return fmt.Errorf("it has the data of machine %s. To continue with that cluster, use its backup. To erase the host, see "+
-			"https://github.com/capk3s/capk3s/blob/main/docs/ssh.md#free-a-host", h.owner())
-	case h.report.CgroupV1 && h.server && k3srelease.NeedsCgroupV2(b.controlPlane.Spec.Version, b.serverSpec()):
-		return fmt.Errorf("it has cgroup v1, with which K3s %s does not start. %s", b.controlPlane.Spec.Version, k3srelease.CgroupRemedy)
-	case r.usesBuild() && !fileExists(r.archiveFor(h)):
-		return fmt.Errorf("the build has no %s for it. Run: make up PLATFORMS=linux/%s", existinghosts.BuildArchive(h.architecture), h.architecture)
-	}
-	_, err := b.hostObject(h, named(b.hosts, h.name))
-	return err
 }
 
 // plan writes the backup that the other steps carry out, unless they continue an earlier one.

@@ -86,6 +86,19 @@ func TestUp_ChecksEverythingBeforeAnyChange(t *testing.T) {
 	assert.Contains(t, s.refuse("--servers pi1"), "lab.kubeconfig exists")
 }
 
+func TestUp_RunsTheChecksOfTheSpecInAdvance(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 2)
+	s.hosts[1].Write("/test/bin/df", "#!/bin/sh\necho disk 1000 999 1 100% /\n")
+	require.NoError(t, os.Chmod(s.hosts[1].Path("/test/bin/df"), 0o755))
+	assert.Contains(t, s.refuse("-f ./lab.yaml --servers pi1 --workers pi2"), "host pi2: the disk of /var/lib/rancher/k3s is nearly full")
+
+	manifest, err := os.ReadFile(s.path("lab.yaml"))
+	require.NoError(t, err)
+	s.write("own.yaml", strings.Replace(string(manifest), "preK3sCommands:\n", "preK3sCommands:\n    - mount /var/lib/rancher\n", 1))
+	assert.Contains(t, s.up("-f ./own.yaml --servers pi2 --dry-run"), "pi2: Warning: unless the spec's commands")
+}
+
 func TestUp_DryRunPrintsAManifestThatItAccepts(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, 1)
@@ -104,7 +117,7 @@ func TestUp_DryRunPrintsAManifestThatItAccepts(t *testing.T) {
 
 func TestUp_AddsHostsAndRemovesNone(t *testing.T) {
 	t.Parallel()
-	s := newSite(t, 4)
+	s := newSite(t, 5)
 	s.up("-f ./lab.yaml --servers pi1")
 	replicas := func() [2]int32 {
 		workers := &clusterv1.MachineDeployment{}
@@ -116,8 +129,8 @@ func TestUp_AddsHostsAndRemovesNone(t *testing.T) {
 	s.up("--servers pi1,pi2,pi3")
 	s.up("--servers pi1")
 	assert.Equal(t, [2]int32{3, 1}, replicas())
-	_, err := s.upUntil("--servers pi4", "")
-	require.ErrorContains(t, err, "already in pool lab-workers")
+	assert.Contains(t, s.refuse("--servers pi4"), "already in pool lab-workers")
+	assert.Contains(t, s.refuse("--workers pi4=pi5"), "already in pool lab-workers")
 	assert.Contains(t, s.refuse("--endpoint 192.0.2.99"), "cannot change")
 }
 

@@ -1,0 +1,121 @@
+package up
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/bootstrap/rendered"
+	"github.com/capk3s/capk3s/internal/existinghosts"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
+)
+
+// checkHosts reports the problems of all hosts at once.
+func (r *run) checkHosts(ctx context.Context) error {
+	b := r.blueprint
+	err := onEach(r.hosts, func(h *host) error {
+		if listed := named(b.hosts, h.name); listed != nil && listed.Spec.Address == h.spec.Address {
+			h.spec.NodeIPs = listed.Spec.NodeIPs
+		}
+		if err := h.inspect(ctx); err != nil {
+			return err
+		}
+		if err := r.checkHost(h); err != nil {
+			return err
+		}
+		if err := r.checkAgainstSpec(ctx, h); err != nil {
+			return err
+		}
+		r.progress.say(h.name, "Checked %s (%s)", h.spec.Address, h.architecture)
+		return nil
+	})
+	for i, h := range r.hosts {
+		for _, earlier := range r.hosts[:i] {
+			if name := h.report.HostName; name != "" && name == earlier.report.HostName {
+				err = errors.Join(err, fmt.Errorf("host %s: it has the same host name as %s. Name each host once, and give each its own host name", h.name, earlier.name))
+			}
+		}
+	}
+	if err != nil {
+		return fmt.Errorf("nothing was changed, because not all hosts can be used:\n%w", err)
+	}
+	return nil
+}
+
+func (r *run) checkHost(h *host) error {
+	b := r.blueprint
+	// On a running cluster, a claim can be newer than the backup, and its host may not have the CA yet.
+	mayBeNewer := !r.isNew() && !r.beginsRecovery() && named(b.hosts, h.name) != nil && len(h.serverCA) == 0
+	mayBeOwn := h.belongsTo(b) || r.isReleased(h) || mayBeNewer
+	switch {
+	case h.report.Claim == "" && h.report.Failure != "":
+		return errors.New(h.report.Failure)
+	case h.report.Claim != "" && !mayBeOwn:
+		return fmt.Errorf("it has the data of machine %s. To continue with that cluster, use its backup. To erase the host, see "+
+			"https://github.com/capk3s/capk3s/blob/main/docs/ssh.md#free-a-host", h.owner())
+	case r.usesBuild() && !fileExists(r.archiveFor(h)):
+		return fmt.Errorf("the build has no %s for it. Run: make up PLATFORMS=linux/%s", existinghosts.BuildArchive(h.architecture), h.architecture)
+	}
+	_, err := b.hostObject(h, named(b.hosts, h.name))
+	return err
+}
+
+// checkAgainstSpec runs the checks of an unused host's bootstrap in advance, such as those of its ports and its disk.
+func (r *run) checkAgainstSpec(ctx context.Context, h *host) error {
+	b := r.blueprint
+	spec := b.workerSpec
+	if h.server {
+		spec = b.serverSpec()
+	}
+	if spec == nil || h.report.Claim != "" {
+		return nil
+	}
+	checks, err := rendered.HostChecks(spec, b.controlPlane.Spec.Version, h.server)
+	if err != nil {
+		return err
+	}
+	if err := h.operate(ctx, hostops.Check(checks)); err != nil {
+		return err
+	}
+	// The provider may have claimed the host and started K3s since the inspection.
+	if h.report.Failure == "" || h.report.Claim != "" {
+		return nil
+	}
+	if !mayPrepareHost(spec) {
+		return errors.New(h.report.Failure)
+	}
+	r.progress.say(h.name, "Warning: unless the spec's commands or files correct this, the bootstrap will fail: %s", h.report.Failure)
+	return nil
+}
+
+// mayPrepareHost reports whether a spec has commands other than those of the flavor and of "up", or files whose content is not in the spec.
+func mayPrepareHost(spec *bootstrapv1.KThreesConfigSpec) bool {
+	hasOwnCommand := slices.ContainsFunc(spec.PreK3sCommands, func(command string) bool {
+		return command != importCommand && !strings.Contains(command, "/kube-vip.yaml")
+	})
+	hasFileFromSecret := slices.ContainsFunc(spec.Files, func(file bootstrapv1.File) bool { return file.ContentFrom.Secret.Name != "" })
+	return hasOwnCommand || hasFileFromSecret
+}
+
+// checkConflicts refuses hosts that contradict the objects of a complete cluster, before they get its SSH key.
+func (r *run) checkConflicts(ctx context.Context) error {
+	if r.blueprint.unfinished() {
+		return nil
+	}
+	if err := r.openCluster(ctx); err != nil {
+		return err
+	}
+	var live *liveCluster
+	err := r.await(ctx, "Reading the cluster", func() (err error) {
+		live, err = readCluster(ctx, r.client, r.name)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	_, err = r.countHosts(live.hosts.Items)
+	return err
+}
