@@ -44,7 +44,7 @@ func TestParseFlags_AcceptsTheDeploymentArguments(t *testing.T) {
 			assert.Equal(t, want.controllers, o.controllers)
 			assert.Equal(t, want.leaderElectionID, o.leaderElectionID)
 			assert.True(t, o.leaderElect)
-			assert.Equal(t, []time.Duration{time.Minute, 40 * time.Second, 5 * time.Second}, []time.Duration{o.leaseDuration, o.renewDeadline, o.retryPeriod})
+			assert.Equal(t, []time.Duration{time.Minute, 40 * time.Second, 3 * time.Second}, []time.Duration{o.leaseDuration, o.renewDeadline, o.retryPeriod})
 		})
 	}
 }

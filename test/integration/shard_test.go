@@ -8,7 +8,9 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
+	"syscall"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -79,6 +81,7 @@ func TestShards_ReconcileOnlyTheirClustersAndTakeOverAMovedOne(t *testing.T) {
 
 	require.Empty(t, unlabelled.controlPlane().Finalizers)
 	require.Empty(t, list(unlabelled, &corev1.SecretList{}).Items)
+	a.requireReleasesItsLeases(first)
 }
 
 // addMachineDeployment creates a MachineDeployment. It gets no Machines, because its controller does not run.
@@ -188,6 +191,23 @@ func (processes shard) requireWroteOnlyTo(clusters ...*fixture) {
 }
 
 // requireLeasePerShard checks that both shards of each provider hold a Lease.
+// requireReleasesItsLeases stops the processes as a kubelet does. A Lease that merely expires keeps its holder.
+func (processes shard) requireReleasesItsLeases(s *fixture) {
+	s.Helper()
+	isFree := func(lease coordinationv1.Lease) bool { return *lease.Spec.HolderIdentity == "" }
+	for _, process := range processes {
+		require.NoError(s, syscall.Kill(process.pid, syscall.SIGTERM))
+		s.await("the release of a Lease", func() {}, func() error {
+			leases := &coordinationv1.LeaseList{}
+			require.NoError(s, env.Client.List(background, leases, client.InNamespace(process.namespace)))
+			if !slices.ContainsFunc(leases.Items, isFree) {
+				return errors.New("all Leases in " + process.namespace + " are held")
+			}
+			return nil
+		})
+	}
+}
+
 func requireLeasePerShard(t *testing.T) {
 	t.Helper()
 	for _, provider := range shardedProviders {
