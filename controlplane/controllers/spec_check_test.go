@@ -12,6 +12,9 @@ import (
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -176,7 +179,8 @@ func addMutatingPolicy(t *testing.T, namespace string) {
 			}}},
 		},
 	}
-	env.Create(t, policy, &admissionv1.MutatingAdmissionPolicyBinding{
+	createInServedVersion(t, "MutatingAdmissionPolicy", policy)
+	createInServedVersion(t, "MutatingAdmissionPolicyBinding", &admissionv1.MutatingAdmissionPolicyBinding{
 		ObjectMeta: metav1.ObjectMeta{Name: namespace},
 		Spec: admissionv1.MutatingAdmissionPolicyBindingSpec{
 			PolicyName: policy.Name,
@@ -190,6 +194,18 @@ func addMutatingPolicy(t *testing.T, namespace string) {
 		created := config.DeepCopy()
 		return env.Client.Create(context.Background(), created, client.DryRunAll) == nil && created.Spec.Proxy.HTTPProxy != ""
 	}, time.Minute, 100*time.Millisecond, "the policy takes effect")
+}
+
+// createInServedVersion creates an object of the admission API, whose beta and stable versions have the same fields.
+func createInServedVersion(t *testing.T, kind string, object client.Object) {
+	t.Helper()
+	mapping, err := env.Client.RESTMapper().RESTMapping(schema.GroupKind{Group: admissionv1.GroupName, Kind: kind})
+	require.NoError(t, err)
+	served := &unstructured.Unstructured{}
+	served.Object, err = runtime.DefaultUnstructuredConverter.ToUnstructured(object)
+	require.NoError(t, err)
+	served.SetGroupVersionKind(mapping.GroupVersionKind)
+	env.Create(t, served)
 }
 
 func TestDecide_ReplacesNoServerWhileTheSpecIsInvalid(t *testing.T) {

@@ -10,7 +10,7 @@ demo: demo-deps demo-binaries plugin ## Create, scale, restart and delete a K3s 
 	@KEEP=$(KEEP) K3S_BINARY=$(K3S_BINARY) exec $(DEMO)
 
 .PHONY: demo-hosted
-demo-hosted: demo-hosted-deps demo-binaries pod-binaries plugin ## Create, upgrade and delete a cluster whose server is a Pod (KEEP=1 leaves it running)
+demo-hosted: demo-hosted-deps pinned-binaries pod-binaries plugin ## Create, upgrade and delete a cluster whose server is a Pod (KEEP=1 leaves it running)
 	@KEEP=$(KEEP) exec $(DEMO) hosted
 
 .PHONY: demo-shell

@@ -70,7 +70,7 @@ $(DOWNLOADED_K3S)/%/k3s:
 docker-deps:
 	@$(BINARIES)/deps.sh docker
 
-docker-binaries: $(DEBIAN_STAMP) demo-binaries $(DOCKER_COMPONENTS) release-test-inputs
+docker-binaries: $(DEBIAN_STAMP) pinned-binaries $(DOCKER_COMPONENTS) release-test-inputs
 	$(call build,test/capispecs,the docker provider,capd-manager,-ldflags '$(CAPI_LDFLAGS)' sigs.k8s.io/cluster-api/test/infrastructure/docker)
 
 $(DEBIAN_STAMP): | docker-deps

@@ -81,7 +81,7 @@ test-quick: ## Run the product's tests that need no API server, and skip those w
 .PHONY: test-unit test-repository test-product test-integration test-harness
 test-unit: test-product test-repository simulation test-integration test-harness ## Run the tests of all packages, including the envtest suites
 
-test-repository: test-deps demo-binaries ## Test the compatibility with releases, the docs, the manifests, the generators and the test helpers
+test-repository: test-deps pinned-binaries ## Test the compatibility with releases, the docs, the manifests, the generators and the test helpers
 	@$(call depending_on,$(THIRD_PARTY_BINARIES) config) go run ./test/envtest/cmd/share $(GO_TEST) $(REPOSITORY_PACKAGES)
 	$(show_totals)
 
@@ -91,7 +91,7 @@ test-product: test-deps demo-binaries ## Run the unit and envtest suites of the 
 
 # The race detector makes the suite CPU-bound, so more clusters at once only bring each step closer to its timeout.
 RACE_PARALLELISM := $(if $(findstring -race,$(GO_TEST_FLAGS)),-parallel 5)
-test-integration: test-deps demo-binaries ## Run both providers against Cluster API's controllers and a fake K3s
+test-integration: test-deps pinned-binaries ## Run both providers against Cluster API's controllers and a fake K3s
 	@$(call depending_on,$(THIRD_PARTY_BINARIES) $(BIN)/capk3s-manager) $(GO_TEST) $(RACE_PARALLELISM) ./test/integration
 	$(show_totals)
 
@@ -119,11 +119,11 @@ test-smoke: test-deps demo-binaries ## Run one end-to-end test: create a cluster
 test-smoke-oldest: export CAPK3S_MANAGEMENT_KUBERNETES := $(OLDEST_KUBERNETES_DIR)
 test-smoke-oldest: export CAPK3S_MANAGEMENT_CAPI := $(OLDEST_CAPI_DIR)
 test-smoke-oldest: ENVIRONMENT_INPUTS += $(OLDEST_KUBERNETES_DIR) $(OLDEST_CAPI_DIR)
-test-smoke-oldest: test-deps demo-binaries oldest-kubernetes oldest-capi ## Run the smoke test with the oldest supported Kubernetes and Cluster API
+test-smoke-oldest: test-deps pinned-binaries oldest-kubernetes oldest-capi ## Run the smoke test with the oldest supported Kubernetes and Cluster API
 	$(call e2e,-run '^TestSmoke_')
 	$(show_totals)
 
-test-e2e-core: test-deps demo-binaries ## Run the core end-to-end scenarios
+test-e2e-core: test-deps pinned-binaries ## Run the core end-to-end scenarios
 	$(call e2e,-short)
 	$(show_totals)
 

@@ -13,14 +13,14 @@ release-binaries:
 
 .PHONY: test-upgrade
 test-upgrade: ENVIRONMENT_INPUTS += $(PODS_DIR)
-test-upgrade: test-deps demo-binaries pod-binaries release-binaries ## Upgrade each released version to this checkout with clusterctl, under a running cluster (RELEASE= selects one)
+test-upgrade: test-deps pinned-binaries pod-binaries release-binaries ## Upgrade each released version to this checkout with clusterctl, under a running cluster (RELEASE= selects one)
 	$(call e2e,-tags $(UPGRADE_TAGS) -run '^TestUpgradeFromRelease_$(if $(RELEASE),/^$(RELEASE)$$)')
 	$(show_totals)
 
 ##@ Release
 
 .PHONY: release-fixtures
-release-fixtures: test-deps demo-binaries pod-binaries release-binaries ## Replace a release's fixtures in test/releases/testdata (RELEASE=v0.6.1)
+release-fixtures: test-deps pinned-binaries pod-binaries release-binaries ## Replace a release's fixtures in test/releases/testdata (RELEASE=v0.6.1)
 	@[ -n '$(RELEASE)' ] || { echo 'RELEASE is not set. Name a release, for example RELEASE=v0.6.1.' >&2; exit 2; }
 	go test -vet=off -tags $(UPGRADE_TAGS) -count=1 -timeout 60m -run '^TestCaptureFixtures$$' ./test/e2e -capture $(RELEASE)
 	go test -vet=off -count=1 -run '^TestCaptureFixtures$$' ./bootstrap/internal/existinghost ./infrastructure/controllers -capture $(RELEASE)

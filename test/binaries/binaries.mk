@@ -1,9 +1,9 @@
 # Provides the binaries that the tests and the demo run, and the manifests for
 # them. The Go modules here pin their versions. Kubernetes and etcd are
-# downloaded if possible (download.mk); everything else is built. The results
+# downloaded if possible (download.mk, conda.mk); everything else is built. The results
 # are cached outside the checkout, so that a fresh clone can reuse them.
 #
-# Targets: demo-binaries, test-binaries, deps. pods.mk adds pod-binaries.
+# Targets: demo-binaries, pinned-binaries, test-binaries, deps. pods.mk adds pod-binaries.
 
 ##@ Install test dependencies
 
@@ -64,11 +64,16 @@ endif
 KUBECTL := $(if $(filter kubectl,$(KUBERNETES_PROGRAMS)),$(BIN),$(KUBEBUILDER_ASSETS))/kubectl
 
 .PHONY: demo-binaries
-demo-binaries: $(if $(KUBERNETES_PROGRAMS),$(KUBERNETES_STAMP)) $(if $(ETCD_PROGRAMS),$(ETCD_STAMP))
+demo-binaries: any-kubernetes $(if $(ETCD_PROGRAMS),$(ETCD_STAMP))
 demo-binaries: $(CAPI_STAMP) $(CAPI_COMPONENTS) $(CERT_MANAGER_CRDS) demo-binaries-repo
 
+# The suites beyond "make test" need the pinned Kubernetes.
+.PHONY: pinned-binaries
+pinned-binaries: $(if $(KUBERNETES_PROGRAMS),$(KUBERNETES_STAMP)) demo-binaries
+	$(call build,test/k3s,the S3 server,,./cmd/s3-server)
+
 .PHONY: test-binaries
-test-binaries: demo-binaries $(DOCKER_COMPONENTS) $(VELERO_STAMP) $(VELERO_CRDS) test-binaries-repo ## Build the binaries that the tests run (cached outside the checkout)
+test-binaries: pinned-binaries $(DOCKER_COMPONENTS) $(VELERO_STAMP) $(VELERO_CRDS) test-binaries-repo ## Build the binaries that the tests run (cached outside the checkout)
 
 # $(call build,FOLDER,NAME,OUTPUT,FLAGS AND PACKAGES): builds binaries from the module in a folder.
 build = @$(build_command)
@@ -77,7 +82,7 @@ build_command = mkdir -p $(BIN) && cd $(1) && $(CURDIR)/$(BINARIES)/build.sh '$(
 # This repository's own binaries need no stamps, because the Go build cache skips unchanged ones.
 .PHONY: demo-binaries-repo release-test-inputs test-binaries-repo
 demo-binaries-repo:
-	$(call build,test/k3s,the K3s emulator,,./cmd/...)
+	$(call build,test/k3s,the K3s emulator,,./cmd/k3s-emulator ./cmd/k3s-launcher)
 	$(call build,.,the machines of the test environment,,./test/sandbox/cmd/sandbox-manager ./test/sandbox/cmd/sandbox-machine)
 	$(call build,.,the operator,capk3s-manager,.)
 
@@ -90,10 +95,11 @@ test-binaries-repo:
 	$(call build,test/velero,a plugin of Velero,velero-plugins/,-ldflags '-s -w' ./cmd/velero-plugin-folder)
 
 # A cold build takes about 24 CPU minutes, most of it the API server.
+build_kubernetes = echo "building Kubernetes $(KUBERNETES_VERSION); the first time this takes 10 to 25 minutes" && \
+	$(call build_command,$(BINARIES)/kubernetes,Kubernetes,,-ldflags '$(KUBERNETES_LDFLAGS)' $(KUBERNETES_PROGRAMS:%=k8s.io/kubernetes/cmd/%))
+
 $(KUBERNETES_STAMP):
-	@$(call download_or,Kubernetes,$(KUBERNETES_VERSION),$(KUBERNETES_PROGRAMS)) \
-		echo "building Kubernetes $(KUBERNETES_VERSION); the first time this takes 10 to 25 minutes" && \
-		$(call build_command,$(BINARIES)/kubernetes,Kubernetes,,-ldflags '$(KUBERNETES_LDFLAGS)' $(KUBERNETES_PROGRAMS:%=k8s.io/kubernetes/cmd/%))
+	@$(call download_or,Kubernetes,$(KUBERNETES_VERSION),$(KUBERNETES_PROGRAMS)) $(build_kubernetes)
 	@$(call built,kubernetes,$@)
 
 $(ETCD_STAMP):
@@ -113,7 +119,7 @@ rendered = source=$(call moduledir,$(1),$(2)) && work=$$(mktemp -d) && \
 	status=$$?; rm -rf $$work; exit $$status
 
 # The layout is that of a clusterctl local repository.
-$(CAPI_COMPONENTS): $(if $(filter kubectl,$(KUBERNETES_PROGRAMS)),$(KUBERNETES_STAMP))
+$(CAPI_COMPONENTS): | any-kubernetes
 	@mkdir -p $(@D)
 	@source=$(call moduledir,sigs.k8s.io/cluster-api,capi) && install -m 644 $$source/metadata.yaml $(@D)/metadata.yaml
 	@$(call rendered,sigs.k8s.io/cluster-api,capi,core/config)
@@ -138,7 +144,7 @@ $(VELERO_CRDS):
 	@source=$(call moduledir,github.com/vmware-tanzu/velero,../velero) && \
 		for crd in $$source/config/crd/v1/bases/*.yaml $$source/config/crd/v2alpha1/bases/*.yaml; do echo ---; cat $$crd; done > $@.tmp && mv $@.tmp $@
 
-include $(BINARIES)/oldest.mk $(BINARIES)/pods.mk
+include $(BINARIES)/conda.mk $(BINARIES)/oldest.mk $(BINARIES)/pods.mk
 
 .PHONY: deps test-deps demo-deps demo-hosted-deps
 deps: ## Check for the system binaries that all suites need; as root, install them with apt

@@ -11,24 +11,14 @@ OLDEST_KUBERNETES_STAMP := $(TEST_STAMPS)/oldest-kubernetes-$(OLDEST_KUBERNETES_
 
 # The checksum of conda-forge's kubernetes-server for linux-64. Change it together with the version.
 OLDEST_KUBERNETES_CONDA_SHA256 := a961963d4f91b4763933e3ca79fe67572a9a3a3826b1dfea4e159d0aca2f4cb9
-
-# Shell text that installs the binaries from conda-forge. The rest of the recipe line runs only if micromamba is missing
-# or cannot install the pinned package, or if downloads are turned off.
-oldest_from_conda_or = $(if $(filter-out 0,$(BUILD_FROM_SOURCE)),,\
-	if command -v micromamba >/dev/null; then \
-		work=$$(mktemp -d) && trap 'rm -rf $$work' EXIT && \
-		micromamba create --yes --quiet --no-deps --prefix $$work/prefix --override-channels --channel conda-forge \
-			'kubernetes-server==$(OLDEST_KUBERNETES_VERSION:v%=%)[sha256=$(OLDEST_KUBERNETES_CONDA_SHA256)]' && \
-		install -D -t $(OLDEST_KUBERNETES_DIR) $(OLDEST_KUBERNETES_PROGRAMS:%=$$work/prefix/bin/%) && \
-		echo "installed Kubernetes $(OLDEST_KUBERNETES_VERSION) from conda-forge instead" && exit; \
-	fi;)
+OLDEST_KUBERNETES_PACKAGE := $(call conda_package,kubernetes-server,$(OLDEST_KUBERNETES_VERSION),$(OLDEST_KUBERNETES_CONDA_SHA256))
 
 .PHONY: oldest-kubernetes
 oldest-kubernetes: $(OLDEST_KUBERNETES_STAMP)
 
 $(OLDEST_KUBERNETES_STAMP):
 	@$(call download_or,Kubernetes,$(OLDEST_KUBERNETES_VERSION),$(OLDEST_KUBERNETES_PROGRAMS),$(OLDEST_KUBERNETES_DIR)) \
-		$(oldest_from_conda_or) \
+		$(call conda_or,$(OLDEST_KUBERNETES_PACKAGE),$(OLDEST_KUBERNETES_PROGRAMS),$(OLDEST_KUBERNETES_DIR),echo "installed it from conda-forge instead") \
 		echo "building Kubernetes $(OLDEST_KUBERNETES_VERSION); the first time this takes 10 to 25 minutes" && \
 		cd $(BINARIES)/kubernetes-oldest && $(CURDIR)/$(BINARIES)/build.sh Kubernetes $(OLDEST_KUBERNETES_DIR)/ \
 			-ldflags '$(call kubernetes_ldflags,$(OLDEST_KUBERNETES_VERSION))' $(OLDEST_KUBERNETES_PROGRAMS:%=k8s.io/kubernetes/cmd/%)

@@ -194,6 +194,9 @@ func (e *Env) start() error {
 	environment.ControlPlane.APIServer = &envtest.APIServer{Path: apiServer}
 	// Otherwise a watch that is still open delays the shutdown until the process is killed.
 	environment.ControlPlane.APIServer.Configure().Append("shutdown-watch-termination-grace-period", "1s")
+	// Before Kubernetes 1.36, mutating policies are a beta feature.
+	environment.ControlPlane.APIServer.Configure().Append("feature-gates", "MutatingAdmissionPolicy=true").
+		Append("runtime-config", "admissionregistration.k8s.io/v1beta1=true")
 	// An etcd that doesn't wait for the disk is faster, and the data ends with the test anyway.
 	environment.ControlPlane.Etcd = &envtest.Etcd{Path: etcd}
 	environment.ControlPlane.Etcd.Configure().Append("unsafe-no-fsync", "true")
