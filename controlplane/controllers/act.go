@@ -84,6 +84,9 @@ func (r *Reconciler) act(ctx context.Context, s *scope, p *plan) error {
 		errs = append(errs, r.assignInitRole(ctx, s, p))
 	}
 	errs = append(errs, r.changeMembers(ctx, s, p))
+	if p.handOver != nil {
+		s.handOverVirtualIP(ctx, p.handOver)
+	}
 	for _, machine := range p.discard {
 		errs = append(errs, w.Discard(ctx, machine))
 	}

@@ -68,6 +68,9 @@ type plan struct {
 	// release is the list of Machines whose pre-terminate hook can now be removed. All of these Machines are being deleted.
 	release []*clusterv1.Machine
 
+	// handOver is the Machine that must move the virtual IP to a different server before its etcd member is removed, or nil.
+	handOver *clusterv1.Machine
+
 	// withdraw is a pending etcd member removal to cancel, or nil.
 	withdraw *removal
 
@@ -207,7 +210,7 @@ func (p *plan) recordStep(memory *clusterState, now time.Time) {
 		p.update.Record != nil, p.update.Action != "" && memory.updateResult.State == nodetask.Succeeded:
 		memory.lastStep = now
 		p.requeue(nextStep)
-	case p.remove != nil, len(p.release) > 0:
+	case p.handOver != nil, p.remove != nil, len(p.release) > 0:
 		memory.lastStep = now
 	}
 }

@@ -66,6 +66,7 @@ type scope struct {
 	retries        map[string]backoff.Retry
 	savingSnapshot bool
 	removalBase    string
+	handOverEnds   map[string]time.Time
 
 	credentials credentials.Result
 
@@ -113,6 +114,7 @@ func (r *Reconciler) newScope(group machines.Group) *scope {
 	s.savingSnapshot = s.memory.savingSnapshot.Load()
 	s.retries = s.memory.Retries.All(s.now)
 	s.removalBase = s.memory.removalBase
+	s.handOverEnds = s.memory.handOverEnds
 	s.rotation.enabled = r.TokenRotation
 	s.rotation.results = s.memory.rotationResults
 	s.inPlace.enabled = r.InPlaceUpdates

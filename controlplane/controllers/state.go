@@ -58,6 +58,9 @@ type clusterState struct {
 	// lastRemoval is the time of that request.
 	lastRemoval time.Time
 
+	// handOverEnds maps the name of a deleted Machine to the time from which its removal no longer waits for the virtual IP to move.
+	handOverEnds map[string]time.Time
+
 	// lastStep is when an operation last completed a step.
 	lastStep time.Time
 

@@ -155,6 +155,11 @@ func (s *dockerSuite) measureBehindVirtualIP(t *testing.T) {
 		measure(tokenRotation, rotationSpec())
 		want.Version = s.current
 		measure(inPlaceUpgrade, inPlaceSpec(s.current))
+		report.add(t, "systemctl restart k3s", c.measureWrites(func() {
+			for _, host := range []string{"host-1", "host-2", "host-3"} {
+				c.runOn(host, "systemctl restart k3s")
+			}
+		}), nil)
 	})
 	fmt.Printf("\nBehind kube-vip:\n%s\n", report)
 }

@@ -12,6 +12,7 @@ systemctl start --no-block k3s.service
 await_ready
 if [ "$(current)" != "$next" ]; then
 	write "$state/requested" "$next"
+	hand_over_virtual_ip "$TASK_DATA_DIR"
 	# This command fails if the first attempt fails. systemd then tries the other candidates.
 	systemctl restart k3s.service || true
 	await_ready

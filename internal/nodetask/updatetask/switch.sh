@@ -88,7 +88,9 @@ use_previous() {
 	if exists "$stem.capk3s-previous"; then install revert; else uninstall; fi
 }
 
+# A server from before v0.9.0 has no drop-in that hands over the virtual IP.
 stop() {
+	[ "$unit" != k3s.service ] || hand_over_virtual_ip "$TASK_DATA_DIR" >&2
 	systemctl stop "$unit" || fail StopFailed "Cannot stop $unit."
 }
 

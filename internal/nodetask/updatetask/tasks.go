@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/capk3s/capk3s/internal/nodetask"
+	"github.com/capk3s/capk3s/internal/nodetask/virtualip"
 )
 
 // These are the reasons of a Switch that failed after it began to stop K3s.
@@ -150,7 +151,7 @@ func Stage(u Update) nodetask.Task {
 // RolledBackReason, RewoundReason or StartFailedReason. Any other reason means that K3s was not stopped and no file was exchanged.
 // Until Finish has run, a repeated Switch returns the same result.
 func Switch(u Update) nodetask.Task {
-	return nodetask.Task{ID: SwitchID(u.ID), Script: script(checkFunctions, logFunctions, healthFunctions, switchScript), Inputs: u.inputs()}
+	return nodetask.Task{ID: SwitchID(u.ID), Script: script(checkFunctions, logFunctions, healthFunctions, virtualip.Function, switchScript), Inputs: u.inputs()}
 }
 
 // SwitchID returns the task ID of Switch for the update with the given ID.

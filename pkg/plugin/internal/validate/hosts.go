@@ -13,11 +13,11 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts"
 	"github.com/capk3s/capk3s/internal/input/manifest"
+	"github.com/capk3s/capk3s/internal/nodetask/virtualip"
 	"github.com/capk3s/capk3s/internal/remote/sshauth"
 	"github.com/capk3s/capk3s/internal/remote/sshclient"
 )
@@ -165,16 +165,10 @@ func (o *object) checkEndpoint(spec *controlplanev1.KThreesControlPlaneSpec, u u
 			continue
 		}
 		level := warning
-		if usesVirtualIP(&spec.KThreesConfigSpec) {
+		if virtualip.Configured(spec.KThreesConfigSpec.Files, spec.KThreesConfigSpec.PreK3sCommands) {
 			level = invalid
 		}
 		o.report(level, "", fmt.Sprintf("the endpoint %s is the address of host %s, which would not be the only server. Use an unused address "+
 			"for the virtual IP, or that of a load balancer", endpoint, host.Name))
 	}
-}
-
-// usesVirtualIP reports whether a spec has the flavor's kube-vip, and was not generated with VIRTUAL_IP=false.
-func usesVirtualIP(spec *bootstrapv1.KThreesConfigSpec) bool {
-	hasPod := slices.ContainsFunc(spec.Files, func(file bootstrapv1.File) bool { return strings.HasSuffix(file.Path, "/kube-vip.yaml") })
-	return hasPod && !strings.Contains(strings.Join(spec.PreK3sCommands, "\n"), `"false" = false`)
 }
