@@ -27,6 +27,7 @@ spec:
         image: ghcr.io/capk3s/capk3s:dev
         args: # clusterctl substitutes the variables in these flags.
         - --leader-elect
+        - --leader-elect-retry-period=3s
         - --health-addr=:9440
         - "--diagnostics-address=${CAPI_DIAGNOSTICS_ADDRESS:=:8443}"
         - "--insecure-diagnostics=${CAPI_INSECURE_DIAGNOSTICS:=false}"

@@ -63,7 +63,7 @@ func parseFlags(args []string) (*options, error) {
 	// The leader election defaults match KubeadmControlPlane's, so the leader survives a short API server outage.
 	fs.DurationVar(&o.leaseDuration, "leader-elect-lease-duration", time.Minute, "How long other managers wait before they take over a lease that is not renewed.")
 	fs.DurationVar(&o.renewDeadline, "leader-elect-renew-deadline", 40*time.Second, "How long the leader tries to renew its lease before it exits.")
-	fs.DurationVar(&o.retryPeriod, "leader-elect-retry-period", 3*time.Second, "The interval between attempts to acquire or renew the lease.")
+	fs.DurationVar(&o.retryPeriod, "leader-elect-retry-period", 5*time.Second, "The interval between attempts to acquire or renew the lease.")
 	fs.StringVar(&o.namespace, "namespace", "", "The namespace to watch. If empty, all namespaces are watched.")
 	fs.StringVar(&o.watchFilter, "watch-filter", "", "Reconcile only objects whose cluster.x-k8s.io/watch-filter label has this value. If empty, all objects are reconciled.")
 	fs.StringVar(&o.healthAddr, "health-addr", ":9440", "The address that the health and readiness endpoints bind to.")
