@@ -63,7 +63,7 @@ host_platform() {
 }
 
 unavailable() {
-	echo "cannot download $project $version ($1); building it from source"
+	echo "cannot download $project $version ($1); trying a different source"
 	exit 3
 }
 

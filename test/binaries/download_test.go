@@ -163,7 +163,7 @@ func requireFallback(t *testing.T, w *workstation, p project, cause string) {
 	t.Helper()
 	out, err := w.install(p)
 	require.NoError(t, err, out)
-	assert.Regexp(t, `^(downloading .*\n)?cannot download `+p.name+` \S+ \(`+cause+`.*\); building it from source\n(building .*\n)?$`, out)
+	assert.Regexp(t, `^(downloading .*\n)?cannot download `+p.name+` \S+ \(`+cause+`.*\); trying a different source\n(building .*\n)?$`, out)
 	assert.Equal(t, p.built(), w.cached())
 }
 
