@@ -16,7 +16,12 @@ import (
 const (
 	record = `#!/bin/sh
 step() {
-	[ "$(cut -d ' ' -f 3 /proc/$VIP_PID/stat)" = T ] && echo "$1 while suspended" >>/test/steps || echo "$1" >>/test/steps
+	# On a busy computer, SIGSTOP can still be pending.
+	if grep -Eq '^State:.T|^ShdPnd:.*40000$' /proc/$VIP_PID/status; then
+		echo "$1 while suspended"
+	else
+		echo "$1"
+	fi >>/test/steps
 }
 `
 	ip = record + `case "$*" in
