@@ -110,6 +110,16 @@ func TestRotation_RestartsOnceAndLeavesOnlyTheBackdating(t *testing.T) {
 	}
 }
 
+func TestRestart_HandsOverTheVirtualIPFirst(t *testing.T) {
+	t.Parallel()
+	s := newServer(t)
+	s.RecordHandOvers()
+	s.succeed(Stage("", previous, next))
+	s.reencrypt("new")
+	s.succeed(Restart("", next), Restart("", next))
+	assert.Equal(t, []string{taskhost.HandOver, "new"}, s.starts())
+}
+
 func TestSelector_FindsTheTokenOfTheDatastore(t *testing.T) {
 	t.Parallel()
 	s := newServer(t)

@@ -124,3 +124,12 @@ func TestUpdate_FormatsWithoutTheContentOfFiles(t *testing.T) {
 	require.NoError(t, err)
 	assert.Contains(t, string(encoded), `"Files":["file /etc/file"]`)
 }
+
+func TestSwitch_HandsOverTheVirtualIPBeforeItStopsAServer(t *testing.T) {
+	t.Parallel()
+	h := newServer(t, "")
+	h.RecordHandOvers()
+	h.Write(taskhost.Hook, `[ "$1" != stop ] || echo stop >>`+taskhost.Starts)
+	require.Equal(t, succeeded, h.apply())
+	assert.Equal(t, []string{taskhost.HandOver, "stop", nextStart}, h.starts())
+}

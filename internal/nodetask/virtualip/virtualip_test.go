@@ -49,11 +49,12 @@ wait $VIP_PID 2>/dev/null || [ $? != 137 ] || echo killed >>/test/steps`
 func TestFunction_KeepsTheAddressUntilASuccessorHasTheLease(t *testing.T) {
 	t.Parallel()
 	const release, wait = "release while suspended\n", "wait while suspended\n"
-	const moved = release + wait + "ip address del 192.0.2.10/32 dev eth0 while suspended\nkilled\n"
+	const announced = wait + "sleep 4 while suspended\n"
+	const deleted = "ip address del 192.0.2.10/32 dev eth0 while suspended\nkilled\n"
 	for name, tc := range map[string]struct{ variables, want string }{
-		"the holder":                 {"", moved},
-		"no successor":               {"NO_SUCCESSOR=true", moved},
-		"IPv6":                       {"ADDRESS=fd00::10 HELD=fd00::10/128", release + "ip address del fd00::10/128 dev eth0 while suspended\n" + wait + "killed\n"},
+		"the holder":                 {"", release + announced + deleted},
+		"no successor":               {"NO_SUCCESSOR=true", release + wait + deleted},
+		"IPv6":                       {"ADDRESS=fd00::10 HELD=fd00::10/128", release + "ip address del fd00::10/128 dev eth0 while suspended\n" + announced + "killed\n"},
 		"a refused release":          {"REFUSED=true", release},
 		"a different holder":         {"HELD=192.0.2.100/24", ""},
 		"a sole server":              {`NODES='node/a\n'`, ""},
@@ -65,7 +66,8 @@ func TestFunction_KeepsTheAddressUntilASuccessorHasTheLease(t *testing.T) {
 		h := taskhost.New(t)
 		h.Mounts = []string{"--cap-add", "ALL"}
 		h.Write(taskhost.Properties+"ExecStart", "{ path=/test/bin/k3s ; argv[]=k3s server }\n")
-		for program, script := range map[string]string{"ip": ip, "k3s": k3s, "ss": "#!/bin/sh\n"} {
+		h.Remove("/test/bin/sleep")
+		for program, script := range map[string]string{"ip": ip, "k3s": k3s, "sleep": record + `step "sleep $1"`, "ss": "#!/bin/sh\n"} {
 			h.Write("/test/bin/"+program, script)
 			require.NoError(t, os.Chmod(h.Path("/test/bin/"+program), 0o755))
 		}
