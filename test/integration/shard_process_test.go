@@ -17,6 +17,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"testing"
 
@@ -37,7 +38,7 @@ import (
 
 // installProviders creates the namespaces, permissions and Deployments of both providers, with the label that clusterctl adds. No
 // controller creates Pods for the Deployments.
-func installProviders(t *testing.T) {
+func installProviders(t testing.TB) {
 	t.Helper()
 	files, err := release.Repository(release.Options{Version: "v0.6.0", Image: "image"})
 	require.NoError(t, err)
@@ -63,10 +64,12 @@ func installProviders(t *testing.T) {
 
 // shardProcess is the operator's binary, running with the arguments and permissions of a Deployment.
 type shardProcess struct {
-	t   *testing.T
+	t   testing.TB
 	pid int
 	// namespace is the Deployment's.
 	namespace string
+	// leaseRead is true once the process has read a Lease.
+	leaseRead atomic.Bool
 
 	mu sync.Mutex
 	// writes are the method and path of each request that is not a read. forbidden are those of each request that RBAC denied.
@@ -78,7 +81,7 @@ const inPod = `account=/var/run/secrets/kubernetes.io/serviceaccount
 mount -t tmpfs tmpfs /var/run && mkdir -p $account && printf %s "$0" >$account/namespace && exec "$@"`
 
 // startShardProcess runs the Pod of a Deployment as a process without listeners, until the test ends.
-func startShardProcess(t *testing.T, deployment *appsv1.Deployment) *shardProcess {
+func startShardProcess(t testing.TB, deployment *appsv1.Deployment) *shardProcess {
 	t.Helper()
 	programs.Skip(t, programs.Installed("unshare", "mount"))
 	pod, dir := deployment.Spec.Template.Spec, t.TempDir()
@@ -138,6 +141,9 @@ func (p *shardProcess) serveAPI(serviceAccount string) string {
 		ModifyResponse: func(response *http.Response) error {
 			if response.StatusCode == http.StatusForbidden {
 				record(&p.forbidden, response.Request)
+			}
+			if strings.Contains(response.Request.URL.Path, "/leases/") {
+				p.leaseRead.Store(true)
 			}
 			return nil
 		},

@@ -190,7 +190,6 @@ func (processes shard) requireWroteOnlyTo(clusters ...*fixture) {
 	}
 }
 
-// requireLeasePerShard checks that both shards of each provider hold a Lease.
 // requireReleasesItsLeases stops the processes as a kubelet does. A Lease that merely expires keeps its holder.
 func (processes shard) requireReleasesItsLeases(s *fixture) {
 	s.Helper()
@@ -208,6 +207,7 @@ func (processes shard) requireReleasesItsLeases(s *fixture) {
 	}
 }
 
+// requireLeasePerShard checks that both shards of each provider hold a Lease.
 func requireLeasePerShard(t *testing.T) {
 	t.Helper()
 	for _, provider := range shardedProviders {
