@@ -28,7 +28,7 @@ var env *envtest.Env
 
 func TestMain(m *testing.M) {
 	ctrl.SetLogger(logr.Discard())
-	envtest.Main(m, &env, envtest.WithCRDs(
+	envtest.Main(m, &env, envtest.WithOnlyStorageVersions(), envtest.WithCRDs(
 		withContract(builder.GenericInfrastructureMachineCRD),
 		withContract(builder.GenericInfrastructureMachineTemplateCRD),
 	))

@@ -56,7 +56,7 @@ show_totals = @cat $(CAPK3S_TOTALS)/* 2>/dev/null || true
 
 # $(call depending_on,FILES): a prefix for go test that invalidates cached results when the files change. Go's test
 # cache cannot see the binaries that a test runs, or the files that they read; see test/programs.
-depending_on = PROGRAMS_CHECKSUM="$$(find -H $(1) -type f 2>/dev/null | sort -u | xargs sha256sum | sha256sum) $(K3S_BINARY)"
+depending_on = PROGRAMS_CHECKSUM="$$(find -H $(1) -type f 2>/dev/null | sort -u | xargs cksum | cksum) $(K3S_BINARY)"
 THIRD_PARTY_BINARIES = $(foreach name,etcd kube-apiserver kube-controller-manager kubectl clusterctl,$(BIN)/$(name) $(KUBEBUILDER_ASSETS)/$(name))
 ENVIRONMENT_INPUTS = $(BIN) $(KUBEBUILDER_ASSETS) $(CAPK3S_CACHE)/manifests config docs/samples test/sandbox/config metadata.yaml $(K3S_BINARY)
 

@@ -22,7 +22,7 @@ func TestTokenRotationGate_IsOffUntilTheClusterctlVariableEnablesIt(t *testing.T
 	assert.False(t, feature.MutableGates.GetAll()[tokenRotation].Default)
 	// Parsing the flags changes the process-wide gate. This call restores it when the test ends.
 	featuregatetesting.SetFeatureGateDuringTest(t, feature.Gates, tokenRotation, true)
-	files, err := release.Repository(release.Options{Version: "v0.6.0", Image: "image"})
+	files, err := releaseFiles()
 	require.NoError(t, err)
 	components := files[release.ControlPlaneComponents]
 
@@ -39,7 +39,7 @@ func TestTokenRotationGate_IsOffUntilTheClusterctlVariableEnablesIt(t *testing.T
 func TestInPlaceUpdatesGate_IsOffUntilTheClusterctlVariableEnablesIt(t *testing.T) {
 	// Parsing the flags changes the process-wide gate. This call restores it when the test ends.
 	featuregatetesting.SetFeatureGateDuringTest(t, feature.Gates, feature.InPlaceUpdates, true)
-	files, err := release.Repository(release.Options{Version: "v0.6.0", Image: "image"})
+	files, err := releaseFiles()
 	require.NoError(t, err)
 	components := files[release.ControlPlaneComponents]
 

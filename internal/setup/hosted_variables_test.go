@@ -16,7 +16,7 @@ import (
 )
 
 func TestHostedFlags_EachHasAVariableWithTheSameDefault(t *testing.T) {
-	files, err := release.Repository(release.Options{Version: release.NextVersion, Image: "image"})
+	files, err := releaseFiles()
 	require.NoError(t, err)
 	components := files[release.ControlPlaneComponents]
 	// The Deployment follows the large CRDs.

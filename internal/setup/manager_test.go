@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -31,8 +32,13 @@ import (
 	"github.com/capk3s/capk3s/hack/release"
 )
 
+// releaseFiles renders a release only once, because that takes seconds.
+var releaseFiles = sync.OnceValues(func() (release.Files, error) {
+	return release.Repository(release.Options{Version: release.NextVersion, Image: "image"})
+})
+
 func TestParseFlags_AcceptsTheDeploymentArguments(t *testing.T) {
-	files, err := release.Repository(release.Options{Version: "v0.6.0", Image: "image"})
+	files, err := releaseFiles()
 	require.NoError(t, err)
 	for name, want := range map[string]options{
 		release.BootstrapComponents:    {controllers: []string{bootstrapControllers}, leaderElectionID: "capk3s-bootstrap"},

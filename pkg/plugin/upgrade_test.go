@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -11,6 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	rbacv1 "k8s.io/api/rbac/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -118,9 +120,16 @@ func (f *fleet) reconcile(ctx context.Context, m *member) error {
 			return err
 		}
 	}
+	stored := []client.Object{m.cluster.DeepCopy(), m.controlPlane.DeepCopy(), m.workers.DeepCopy()}
+	// The API server validates even an update that changes nothing, which is expensive in a loop.
+	changed := func(objects ...client.Object) []client.Object {
+		return slices.DeleteFunc(objects, func(obj client.Object) bool {
+			return slices.ContainsFunc(stored, func(other client.Object) bool { return equality.Semantic.DeepEqual(obj, other) })
+		})
+	}
 	if version := m.cluster.Spec.Topology.Version; version != "" {
 		m.controlPlane.Spec.Version, m.workers.Spec.Template.Spec.Version = version, version
-		for _, obj := range []client.Object{m.controlPlane, m.workers} {
+		for _, obj := range changed(m.controlPlane, m.workers) {
 			if err := env.Client.Update(ctx, obj); err != nil {
 				return err
 			}
@@ -140,7 +149,7 @@ func (f *fleet) reconcile(ctx context.Context, m *member) error {
 	}
 	conditions.Set(m.controlPlane, rollingOut)
 	conditions.Set(m.controlPlane, metav1.Condition{Type: clusterv1.AvailableCondition, Status: metav1.ConditionTrue, Reason: "Test"})
-	for _, obj := range []client.Object{m.cluster, m.controlPlane, m.workers} {
+	for _, obj := range changed(m.cluster, m.controlPlane, m.workers) {
 		if err := env.Client.Status().Update(ctx, obj); err != nil {
 			return err
 		}

@@ -99,8 +99,8 @@ func WithCRDs(crds ...*apiextensionsv1.CustomResourceDefinition) Option {
 	return func(o *options) { o.crds = append(o.crds, crds...) }
 }
 
-// WithOnlyStorageVersions removes all versions except the storage version from the CRDs. The API server keeps a converted
-// copy of every object for each version, which is expensive with many objects.
+// WithOnlyStorageVersions removes all versions except the storage version from the CRDs. For each version, the API server
+// compiles the validation rules and keeps a converted copy of every object.
 func WithOnlyStorageVersions() Option {
 	return func(o *options) { o.onlyStorageVersions = true }
 }

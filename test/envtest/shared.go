@@ -19,8 +19,12 @@ const sharedVariable = "CAPK3S_SHARED_API_SERVER"
 
 // Shared lets a package use the API server of [Share], if it runs under that. The package must use no other option, keep its objects
 // and managers within its own namespaces, and call neither [Env.Store], [Env.EtcdURL] nor [Env.StartControllerManager].
+// It implies [WithOnlyStorageVersions].
 func Shared() Option {
-	return func(o *options) { o.shared = true }
+	return func(o *options) {
+		o.shared = true
+		o.onlyStorageVersions = true
+	}
 }
 
 // Share runs a command, such as go test, and offers one API server to all its packages that pass [Shared]. The server starts when
@@ -36,7 +40,7 @@ func Share(cmd *exec.Cmd) error {
 		return err
 	}
 	defer listener.Close()
-	e := newEnv(nil)
+	e := newEnv([]Option{WithOnlyStorageVersions()})
 	go func() {
 		for conn, err := listener.Accept(); err == nil; conn, err = listener.Accept() {
 			if err := e.ensureStarted(); err != nil {

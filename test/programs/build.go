@@ -21,7 +21,7 @@ func Build(t testing.TB, name, pkg string) string {
 	t.Helper()
 	DependOn(t, pkg)
 	path := filepath.Join(t.TempDir(), name)
-	out, err := exec.Command("go", "build", "-o", path, pkg).CombinedOutput()
+	out, err := exec.Command("go", "build", "-ldflags=-s -w", "-o", path, pkg).CombinedOutput()
 	require.NoError(t, err, "%s", out)
 	return path
 }

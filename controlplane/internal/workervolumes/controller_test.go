@@ -21,7 +21,7 @@ import (
 
 var env *envtest.Env
 
-func TestMain(m *testing.M) { envtest.Main(m, &env) }
+func TestMain(m *testing.M) { envtest.Main(m, &env, envtest.WithOnlyStorageVersions()) }
 
 // fixture is a protected worker with a volume. One API server acts as both the management cluster and the workload cluster.
 type fixture struct {

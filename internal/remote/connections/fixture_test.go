@@ -41,7 +41,7 @@ var env *envtest.Env
 
 func TestMain(m *testing.M) {
 	ctrl.SetLogger(logr.Discard())
-	envtest.Main(m, &env)
+	envtest.Main(m, &env, envtest.WithOnlyStorageVersions())
 }
 
 func await(t testing.TB, what string, condition func() bool) {

@@ -47,7 +47,7 @@ func TestMain(m *testing.M) {
 	log.SetLogger(logr.Discard())
 	cli.PollInterval = 20 * time.Millisecond
 	os.Unsetenv("SSH_AUTH_SOCK")
-	envtest.Main(m, &env)
+	envtest.Main(m, &env, envtest.WithOnlyStorageVersions())
 }
 
 const (
