@@ -15,6 +15,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/test/envtest"
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 // releasedPool is a MachinePool with bootstrap data that a release rendered. The README beside the data lists the inputs.
@@ -69,6 +70,7 @@ func (p *releasedPool) keepsData() bool {
 }
 
 func TestReconcile_PoolKeepsTheDataOfEveryRelease(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	common := []string{"default", "gzip", "templated", "full", "ignition"}
 	for release, specs := range map[string][]string{"v0.1.0": common, "v0.6.0": append(common, "corrected")} {

@@ -16,6 +16,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 // specPaths locates the KThreesConfigSpec schema in each of the two CRDs.
@@ -26,6 +27,7 @@ var specPaths = []struct{ crd, path string }{
 
 // A new release may add a default to its CRDs while servers exist.
 func TestReconcile_NewCRDDefaultReplacesNoMachine(t *testing.T) {
+	tier.Extended(t)
 	cases := []struct {
 		name string
 		crds []int

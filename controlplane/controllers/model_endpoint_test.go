@@ -10,6 +10,7 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 // peersTriedFor is how long the bootstrap script tries the addresses of other servers.
@@ -119,6 +120,7 @@ func (m *model) repairCrashingReplacement() {
 
 // The faults are scripted, because a seed that reaches a rare situation by chance is lost with each change of the model.
 func TestSimulate_RecoversFromRareSituations(t *testing.T) {
+	tier.Extended(t)
 	crashNewServers := func(m *model) {
 		m.upgrade()
 		m.brokenVersions[m.controlPlane.Spec.Version] = keepsFailing

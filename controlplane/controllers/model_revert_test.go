@@ -7,10 +7,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"k8s.io/apimachinery/pkg/util/intstr"
+
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 // The random faults cannot show this, because their clusters have a MachineHealthCheck or a user who deletes unhealthy Machines.
 func TestSimulate_EndsAFailedRolloutAfterARevert(t *testing.T) {
+	tier.Extended(t)
 	for _, tc := range []struct{ from, to, maxSurge int32 }{{1, 1, 1}, {1, 3, 1}, {3, 3, 1}, {3, 3, 0}} {
 		for _, broken := range []defect{runsOnlyEtcd, neverJoins, neverStarts} {
 			t.Run(fmt.Sprintf("%+v %s", tc, broken), func(t *testing.T) {

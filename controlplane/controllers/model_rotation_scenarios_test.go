@@ -14,6 +14,7 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/token"
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 // The tests in this file run one token rotation with one chosen fault, and check the simulation's invariants at every step. Like
@@ -141,6 +142,7 @@ func (c *rotationScenario) requireRotated() {
 }
 
 func TestTokenRotation_SurvivesAnOperatorStopAtEveryWrite(t *testing.T) {
+	tier.Extended(t)
 	forEachTopology(t, func(t *testing.T, shape topology) {
 		// An undisturbed rotation counts the writes, which are the same in each run until the operator stops.
 		undisturbed := requestRotationOf(t, shape)

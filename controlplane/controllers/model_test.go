@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/capk3s/capk3s/test/tier"
 	"github.com/capk3s/capk3s/test/totals"
 )
 
@@ -145,6 +146,7 @@ func TestDecide_KeepsSimulatedClustersAlive(t *testing.T) {
 
 // A failure can be investigated only if its seed reproduces it, although keys and map order are random.
 func TestSimulate_IsDeterministicForASeed(t *testing.T) {
+	tier.Extended(t)
 	for seed := range 40 {
 		require.Equal(t, simulate(seed).history, simulate(seed).history, "seed %d", seed)
 	}

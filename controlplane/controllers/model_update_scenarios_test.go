@@ -13,6 +13,7 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/operation/inplace"
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 // The tests in this file run one in-place update with chosen faults, and check the simulation's invariants at every step. Like the
@@ -85,6 +86,7 @@ func (c *updateScenario) restarts() int {
 }
 
 func TestInPlaceUpdate_SurvivesAnOperatorStopAtEveryWriteAndTaskCall(t *testing.T) {
+	tier.Extended(t)
 	for _, outcome := range []struct {
 		name     string
 		shape    topology

@@ -18,9 +18,13 @@ stages = @MAKE='$(MAKE)' hack/make/stages.sh $(1)
 verify: ## Check the generated files, and lint every module
 	+$(call stages,$(VERIFY_STAGES))
 
-test: ## Run the unit and envtest suites, 100 simulated clusters and the smoke test
+# EXTENDED=1 includes the tests that call tier.Extended.
+EXTENDED ?=
+test test-quick: export CAPK3S_REPRESENTATIVE := $(if $(filter-out 0,$(EXTENDED)),,1)
+
+test: ## Run the unit and envtest suites, 100 simulated clusters and the smoke test (EXTENDED=1 adds the exhaustive tests)
 	+$(call stages,$(TEST_STAGES))
-	@echo 'Left out: lint and generated files (make verify), and the slower suites (.ci/run, make test-all).'
+	@echo 'Left out: lint and generated files (make verify), $(if $(CAPK3S_REPRESENTATIVE),the exhaustive tests (EXTENDED=1) )and the slower suites (.ci/run, make test-all).'
 
 test-extended: ## Run what .ci/run adds: releases, docs and manifests, the full simulation, integration, core end-to-end scenarios
 	+$(call stages,$(EXTENDED_STAGES))

@@ -14,6 +14,7 @@ import (
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/test/taskhost"
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 func TestProvider_ClaimsCleansAndReusesAHost(t *testing.T) {
@@ -172,6 +173,7 @@ func TestProvider_SendsOnlyItsOwnBootstrapData(t *testing.T) {
 }
 
 func TestProvider_ContinuesAfterEachLostResponse(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	// lifecycle reports whether the loss has happened.
 	lifecycle := func(session, write int32) bool {

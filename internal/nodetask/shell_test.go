@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/capk3s/capk3s/test/taskhost"
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 const (
@@ -131,6 +132,7 @@ func TestShell_ReportsAStatusWithoutInstallingATask(t *testing.T) {
 }
 
 func TestShell_ResumesAfterAPowerCutAtEveryStep(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	h := taskhost.New(t)
 	before := h.Files("/etc", "/var")

@@ -22,9 +22,11 @@ import (
 
 	"github.com/capk3s/capk3s/test/envtest"
 	"github.com/capk3s/capk3s/test/programs"
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 func TestManager_LeavesTheV1Beta3OfClusterAPIK3sUnchanged(t *testing.T) {
+	tier.Extended(t)
 	env.Require(t)
 	programs.Skip(t, programs.Installed("jq"))
 	ctx, ours := t.Context(), ourCRDs(t, env)

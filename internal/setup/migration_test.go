@@ -27,6 +27,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/test/envtest"
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 var env *envtest.Env
@@ -35,6 +36,7 @@ func TestMain(m *testing.M) { envtest.Main(m, &env) }
 
 // cluster-api-k3s stored its objects in v1beta2.
 func TestManager_ConvertsAndMigratesObjectsOfOlderVersions(t *testing.T) {
+	tier.Extended(t)
 	env.Require(t)
 	ctx, port := context.Background(), freePort(t)
 	storeIn(t, "v1beta2", nil)

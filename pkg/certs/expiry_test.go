@@ -17,6 +17,7 @@ import (
 
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/test/envtest/authority"
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 func TestSet_ExpiresWithTheFirstCertificateOfAChain(t *testing.T) {
@@ -56,6 +57,7 @@ func TestKubeconfigExpiry(t *testing.T) {
 // Supplied CAs are used unchanged, and their hash matches the K3s hash: of the file's bytes for a single certificate, and of the
 // root's DER for a chain.
 func TestReconcile_UsesEveryKindOfCA(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	for name, newKey := range map[string]func(testing.TB) crypto.Signer{
 		"RSA": authority.RSA, "ECDSA P-256": newECDSA(elliptic.P256()), "ECDSA P-384": newECDSA(elliptic.P384()),

@@ -20,6 +20,7 @@ import (
 	controlplanev1beta1 "github.com/capk3s/capk3s/controlplane/api/v1beta1"
 	controlplanev1beta2 "github.com/capk3s/capk3s/controlplane/api/v1beta2"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 // all are the Go types of all versions. v1beta3 has the fields of the current one.
@@ -47,6 +48,7 @@ var all = []struct {
 
 // Every object, valid or not, is unchanged after a round trip through any other version.
 func TestConvert_RoundTripLosesNothing(t *testing.T) {
+	tier.Extended(t)
 	filler := capiconversion.GetFuzzer(runtime.NewScheme(), func(runtimeserializer.CodecFactory) []any {
 		return []any{func(value *apiextensionsv1.JSON, c randfill.Continue) {
 			value.Raw = []byte([]string{`{"a":[1,null,{"b":"c"}]}`, `2.5`, `""`, `false`}[c.Intn(4)])

@@ -15,10 +15,12 @@ import (
 
 	"github.com/capk3s/capk3s/test/envtest"
 	"github.com/capk3s/capk3s/test/programs"
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 // The commands of docs/backup.md run with the real clusterctl and age-keygen.
 func TestBackup_DocumentedScheduleRunsTwiceAndRestoresTheNewest(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	b := newBackupFixture(t)
 	page, err := os.ReadFile("../../docs/backup.md")

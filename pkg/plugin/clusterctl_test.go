@@ -13,9 +13,11 @@ import (
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 
 	"github.com/capk3s/capk3s/test/programs"
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 func TestClusterctl_RunsThePlugin(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	f, servers := newServersFixture(t)
 	servers.token = "another-one"
@@ -54,6 +56,7 @@ func TestClusterctl_RunsThePlugin(t *testing.T) {
 }
 
 func TestClusterctl_RunsTheRolloutPlugin(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	f := newFixture(t)
 	workers := f.machineDeployment(t, "w", nil)

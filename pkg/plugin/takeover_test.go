@@ -22,6 +22,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/plugin"
 	"github.com/capk3s/capk3s/test/clusterapik3s"
 	"github.com/capk3s/capk3s/test/envtest"
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 // takeover holds the fields of the JSON plan that the tests read.
@@ -38,6 +39,7 @@ type takeover struct {
 
 // The API server has the CRDs of cluster-api-k3s. The end-to-end tests cover the comparison of the Secrets with the servers.
 func TestTakeoverPlan_ReportsTheOperatorsActions(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	older := startOlder(t)
 	kubeconfig := filepath.Join(t.TempDir(), "kubeconfig")

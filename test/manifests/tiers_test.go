@@ -37,6 +37,16 @@ func TestTiers_RunEveryPackage(t *testing.T) {
 	assert.Subset(t, strings.Fields(dryRun(t, "test")+dryRun(t, "test-extended")), want)
 }
 
+func TestTiers_CIRunsTheExtendedTests(t *testing.T) {
+	t.Parallel()
+	const omitted = "the exhaustive tests"
+	assert.Contains(t, dryRun(t, "test", "EXTENDED="), omitted)
+	assert.NotContains(t, dryRun(t, "test", "EXTENDED=1"), omitted)
+	script, err := os.ReadFile("../../.ci/run")
+	require.NoError(t, err)
+	assert.Contains(t, string(script), "\nmake test EXTENDED=1\n")
+}
+
 func TestTiers_QuickBuildsNoKubernetes(t *testing.T) {
 	t.Parallel()
 	assert.NotContains(t, dryRun(t, "test-quick"), "kube-apiserver")

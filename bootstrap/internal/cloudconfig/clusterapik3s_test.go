@@ -16,6 +16,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/conversion"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/test/envtest/computer"
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 // converted returns a spec of v1beta2 as the operator reads it.
@@ -97,6 +98,7 @@ postK3sCommands:
 `
 
 func TestBoot_OldManifestGivesWhatClusterAPIK3sGave(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	const secret = "host={{ v1.local_hostname }}"
 	spec := converted(t, oldSpec)

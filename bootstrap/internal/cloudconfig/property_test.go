@@ -22,6 +22,7 @@ import (
 	"github.com/capk3s/capk3s/test/envtest/computer"
 
 	"github.com/capk3s/capk3s/test/programs"
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 // text pairs an input with the content that must arrive on the machine.
@@ -237,6 +238,7 @@ func seeds() []uint64 {
 
 // Any content must reach the disk unchanged, except for instance data expressions. Every second document is compressed.
 func TestProperty_BytesArrive(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	var specs, files, commands, settings int
 	for _, seed := range seeds() {

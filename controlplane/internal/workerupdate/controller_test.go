@@ -14,6 +14,7 @@ import (
 	"github.com/capk3s/capk3s/internal/nodetask"
 	"github.com/capk3s/capk3s/internal/nodetask/updatetask"
 	"github.com/capk3s/capk3s/internal/operation/inplace"
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 var rolledBack = nodetask.Status{State: nodetask.Failed, Reason: updatetask.RolledBackReason, Message: "K3s exited"}
@@ -55,6 +56,7 @@ func TestReconcile_UpdatesAWorkerAndCleansUp(t *testing.T) {
 }
 
 func TestReconcile_SwitchesOnceIfTheOperatorRestartsAtAnyStep(t *testing.T) {
+	tier.Extended(t)
 	for crashAfter := 1; ; crashAfter++ {
 		f, steps := newFixture(t).request(newVersion), 0
 		f.reconcileUntil(func() bool {

@@ -24,9 +24,11 @@ import (
 	"github.com/capk3s/capk3s/hack/checkout"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/test/taskhost"
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 func TestUp_ResumesAfterEachStepWithTheSameKeys(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 2)
 	const arguments = "-f ./lab.yaml --servers pi1 --workers pi2"
