@@ -160,6 +160,7 @@ func (r *Reconciler) reconcile(ctx context.Context, cluster *clusterv1.Cluster, 
 	p, err := r.run(ctx, s, r)
 	// A token rotation on the servers causes no watch event, so the token is verified periodically.
 	p.requeue(token.CheckInterval)
+	s.memory.resyncs.scheduled(r.now())
 	if err == nil {
 		p.recordStep(s.memory, r.now())
 	}

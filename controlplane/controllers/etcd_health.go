@@ -23,6 +23,9 @@ const (
 	// fillingPoll is their interval while the database is almost full. The servers may stop soon after the alarm.
 	fillingPoll = time.Minute
 
+	// maxRestingAge is the age from which the periodic check repeats a member's probe, so that no member waits longer than two checks.
+	maxRestingAge = token.CheckInterval * 3 / 2
+
 	// fallbackConfirmations is the number of further probes that must succeed to end a fallback to the Nodes.
 	fallbackConfirmations = 4
 
@@ -44,7 +47,7 @@ func (s *scope) probeAndDecide(ctx context.Context) (p plan) {
 	periodic := s.memory.restingProbes != nil && s.now.Sub(s.memory.probedAt) >= token.CheckInterval
 	resting := false
 	if periodic {
-		s.refreshOldestProbe(ctx)
+		s.refreshOldProbes(ctx)
 		p = decide(s)
 		resting = etcdAtRest(s, &p)
 	}
@@ -76,8 +79,8 @@ func etcdAtRest(s *scope, p *plan) bool {
 	return membersHealthy && nodesHealthy && !p.disrupts && healthInterval(s, p) == 0
 }
 
-// refreshOldestProbe probes one member, and takes the health of the others from the previous reconcile.
-func (s *scope) refreshOldestProbe(ctx context.Context) {
+// refreshOldProbes repeats the oldest probe and those beyond maxRestingAge. It takes the other results from the previous reconcile.
+func (s *scope) refreshOldProbes(ctx context.Context) {
 	members := s.workload.Members
 	if len(members) == 0 || s.workload.MembersErr != nil {
 		return
@@ -87,7 +90,13 @@ func (s *scope) refreshOldestProbe(ctx context.Context) {
 		s.probes[member.Name] = s.memory.restingProbes[member.Name]
 	}
 	oldest := slices.MinFunc(members, func(a, b k3s.Member) int { return s.probes[a.Name].At.Compare(s.probes[b.Name].At) })
-	s.probes[oldest.Name] = s.remote.ProbeMembers(ctx, []k3s.Member{oldest}, s.newSupervisors())[oldest.Name]
+	due := slices.DeleteFunc(slices.Clone(members), func(member k3s.Member) bool {
+		return member.Name != oldest.Name && time.Since(s.probes[member.Name].At) < maxRestingAge
+	})
+	results := s.remote.ProbeMembers(ctx, due, s.newSupervisors())
+	for _, member := range due {
+		s.probes[member.Name] = results[member.Name]
+	}
 	s.defaultQuotas()
 }
 

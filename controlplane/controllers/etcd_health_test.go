@@ -255,7 +255,7 @@ func (p *recordedProbes) ProbeMembers(_ context.Context, members []k3s.Member, _
 	results := etcdprobe.Results{}
 	for _, member := range members {
 		p.probed = append(p.probed, member.Name)
-		p.result.At = time.Unix(int64(len(p.probed)), 0)
+		p.result.At = time.Now().Add(time.Duration(len(p.probed)))
 		results[member.Name] = p.result
 	}
 	return results
@@ -270,6 +270,22 @@ func TestProbeAndDecide_ProbesTheMembersInTurnAtRest(t *testing.T) {
 		assert.Equal(t, 3, s.probes.Count(etcdprobe.Healthy))
 	}
 	assert.Equal(t, slices.Repeat([]string{memberOf("m0"), memberOf("m1"), memberOf("m2")}, 2), remote.probed)
+}
+
+func TestProbeAndDecide_ProbesEachMemberInEverySecondCheck(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s, remote := testScope(3), &recordedProbes{result: healthyMember}
+		s.remote = remote
+		var counts []int
+		for range 5 {
+			remote.probed = nil
+			s.memory.probedAt = s.memory.probedAt.Add(-token.CheckInterval)
+			s.probeAndDecide(t.Context())
+			counts = append(counts, len(remote.probed))
+			time.Sleep(token.CheckInterval)
+		}
+		assert.Equal(t, []int{3, 1, 2, 1, 2}, counts)
+	})
 }
 
 func TestProbeAndDecide_ProbesAllMembersWhenTheRestEnds(t *testing.T) {

@@ -53,6 +53,9 @@ type clusterState struct {
 
 	dataSize dataSize
 
+	// resyncs is also used outside the reconcile, by a predicate.
+	resyncs resyncFilter
+
 	// removalBase is the resourceVersion that a Node had before the last request to remove an etcd member, or empty.
 	removalBase string
 	// lastRemoval is the time of that request.

@@ -57,7 +57,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	inShard := predicates.ResourceHasFilterLabel(mgr.GetScheme(), log, r.WatchFilterValue)
 	b := capicontrollerutil.NewControllerManagedBy(mgr, log).
 		Named(controllerName).
-		For(&controlplanev1.KThreesControlPlane{}, builder.WithPredicates(inShard)).
+		For(&controlplanev1.KThreesControlPlane{}, builder.WithPredicates(inShard, r.withoutRedundantResyncs())).
 		Watches(&controlplanev1.KThreesControlPlane{}, isolation.SpecChangesFirst(), inShard).
 		Watches(&clusterv1.Machine{}, toControlPlane, machines.IgnoreWorkerUpdates()).
 		Watches(&bootstrapv1.KThreesConfig{}, toControlPlane, onlyDeletions).
