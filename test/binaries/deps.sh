@@ -4,15 +4,22 @@
 # As root on a machine with apt, it installs the missing packages. Otherwise it prints the command that installs them.
 set -eu
 
+# On Debian, only root has these directories on PATH.
+PATH=$PATH:/usr/sbin:/sbin
+
 # Each entry is BINARY:DEBIAN-PACKAGE.
 needed="ip:iproute2 bwrap:bubblewrap nsenter:util-linux cloud-init:cloud-init"
 [ "$1" = demo ] || needed="$needed jq:jq"
 case $1 in
 demo*) ;;
-# The tests of the node tasks check their scripts and units. The plugin resolves host aliases with ssh.
-*) needed="$needed openssl:openssl curl:curl wget:wget shellcheck:shellcheck busybox:busybox systemd-analyze:systemd ssh:openssh-client" ;;
+*)
+	# The tests of the node tasks check their scripts and units.
+	needed="$needed openssl:openssl curl:curl wget:wget shellcheck:shellcheck busybox:busybox systemd-analyze:systemd"
+	# The plugin resolves host aliases with ssh, and the cleanup of a host removes firewall rules.
+	needed="$needed ssh:openssh-client iptables:iptables"
+	;;
 esac
-[ "$1" != docker ] || needed="$needed mmdebstrap:mmdebstrap iptables:iptables setpriv:util-linux"
+[ "$1" != docker ] || needed="$needed mmdebstrap:mmdebstrap setpriv:util-linux"
 
 missing=""
 for entry in $needed; do

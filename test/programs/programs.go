@@ -55,10 +55,12 @@ func Require(t testing.TB, name string) string {
 	return path
 }
 
-// Installed returns an error unless all the system programs are on PATH.
+// Installed returns an error unless all the system programs are on PATH, or in /usr/sbin, which Debian puts only on root's PATH.
 func Installed(names ...string) error {
 	for _, name := range names {
-		if _, err := exec.LookPath(name); err != nil {
+		_, notOnPath := exec.LookPath(name)
+		_, notInSbin := exec.LookPath(filepath.Join("/usr/sbin", name))
+		if notOnPath != nil && notInSbin != nil {
 			return fmt.Errorf(`%s is not installed: "make test" installs it, or names its package`, name)
 		}
 	}
