@@ -10,14 +10,10 @@ REST ?= 11m
 # FLEET_FLAGS holds more flags for the benchmark, such as -profile or -operator=PATH. -help lists them.
 FLEET_FLAGS ?=
 
-# The benchmark needs only one of the Kubernetes binaries and one of Cluster API's. If the stamp for the whole set is
-# missing, it builds that binary alone and leaves the stamp to the test suites.
+# The benchmark needs only one of Cluster API's binaries. If the stamp for the whole set is missing, it builds that binary alone
+# and leaves the stamp to the test suites.
 .PHONY: fleet-binaries
-fleet-binaries: $(if $(ETCD_PROGRAMS),$(ETCD_STAMP))
-ifneq ($(filter kube-apiserver,$(KUBERNETES_PROGRAMS)),)
-	@test -e $(KUBERNETES_STAMP) || { $(call download_or,Kubernetes,$(KUBERNETES_VERSION),kube-apiserver) \
-		$(call build_command,$(BINARIES)/kubernetes,kube-apiserver,,-ldflags '$(KUBERNETES_LDFLAGS)' k8s.io/kubernetes/cmd/kube-apiserver); }
-endif
+fleet-binaries: any-kubernetes $(if $(ETCD_PROGRAMS),$(ETCD_STAMP))
 	@test -e $(CAPI_STAMP) || { $(call build_command,$(BINARIES)/capi,Cluster API,cluster-api-core,-ldflags '$(CAPI_LDFLAGS)' sigs.k8s.io/cluster-api/core); }
 	$(call build,.,the operator,capk3s-manager,.)
 	$(call build,test/fleet,the kubeadm bootstrap provider,kubeadm-bootstrap-manager,-ldflags '$(CAPI_LDFLAGS)' sigs.k8s.io/cluster-api/bootstrap/kubeadm)
