@@ -133,7 +133,7 @@ func (c *Cache) connection(cluster client.ObjectKey) (*connection, error) {
 }
 
 // GetClient returns a client that reads typed Nodes from a cache, and all other objects from the API server. The cache holds only
-// server Nodes, with the fields that [trimNode] keeps.
+// server Nodes, with the [cachedNodeFields].
 func (c *Cache) GetClient(_ context.Context, cluster client.ObjectKey) (client.Client, error) {
 	conn, err := c.connection(cluster)
 	if err != nil {

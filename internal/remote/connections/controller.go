@@ -207,9 +207,9 @@ func (c *Cache) record(state *clusterState, conn *connection, err error) {
 	case err != nil:
 		state.due = now.Add(cmp.Or(c.options.ProbeInterval, probeInterval))
 	default:
-		// Round down to a tenth of the interval, so that probes run in batches. Waking an idle process for each probe costs CPU.
+		// Round down to a fifth of the interval, so that probes run in batches. Waking an idle process for each probe costs CPU.
 		interval := cmp.Or(c.options.ProbeInterval, healthyProbeInterval)
-		state.due = now.Add(interval - now.Sub(now.Truncate(interval/10)))
+		state.due = now.Add(interval - now.Sub(now.Truncate(interval/5)))
 	}
 	c.metrics.recordConnection(state.key, conn != nil)
 

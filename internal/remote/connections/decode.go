@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/serializer"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -30,7 +31,6 @@ func newStatusScheme() *runtime.Scheme {
 // nodeFields and podFields list the fields that the operator reads. They contain no resource quantity, because parsing one such as
 // "1e-999999999" takes minutes and cannot be canceled.
 type nodeFields struct {
-	Kind     string            `json:"kind"`
 	Metadata metav1.ObjectMeta `json:"metadata"`
 	Spec     corev1.NodeSpec   `json:"spec"`
 	Status   struct {
@@ -92,26 +92,51 @@ func decode(response *unstructured.Unstructured, kind string, object client.Obje
 	return nil
 }
 
-// trimNode returns a Node with only the fields that the controllers read from cached Nodes. The result shares memory with node.
-// Never send it in an update, which would erase the other fields. A merge patch between two copies is safe.
-func trimNode(node *corev1.Node) *corev1.Node {
+// cachedNodeFields lists the fields that the controllers read from cached Nodes. Each heartbeat sends the whole Node, so the decoder
+// skips the others.
+type cachedNodeFields struct {
+	Kind     string `json:"kind"`
+	Metadata struct {
+		Name              string            `json:"name"`
+		UID               types.UID         `json:"uid"`
+		ResourceVersion   string            `json:"resourceVersion"`
+		Labels            map[string]string `json:"labels"`
+		Annotations       map[string]string `json:"annotations"`
+		CreationTimestamp metav1.Time       `json:"creationTimestamp"`
+		DeletionTimestamp *metav1.Time      `json:"deletionTimestamp"`
+	} `json:"metadata"`
+	Spec struct {
+		ProviderID string `json:"providerID"`
+	} `json:"spec"`
+	Status struct {
+		Addresses  []corev1.NodeAddress   `json:"addresses"`
+		Conditions []corev1.NodeCondition `json:"conditions"`
+		NodeInfo   struct {
+			KubeletVersion string `json:"kubeletVersion"`
+		} `json:"nodeInfo"`
+	} `json:"status"`
+}
+
+// node returns a Node with only K3s' annotations and the conditions that the controllers read. Never send it in an update, which
+// would erase the other fields. A merge patch between two copies is safe.
+func (f *cachedNodeFields) node() *corev1.Node {
 	trimmed := &corev1.Node{
 		ObjectMeta: metav1.ObjectMeta{
-			Name: node.Name, UID: node.UID, ResourceVersion: node.ResourceVersion, Labels: node.Labels,
-			CreationTimestamp: node.CreationTimestamp, DeletionTimestamp: node.DeletionTimestamp,
+			Name: f.Metadata.Name, UID: f.Metadata.UID, ResourceVersion: f.Metadata.ResourceVersion, Labels: f.Metadata.Labels,
+			CreationTimestamp: f.Metadata.CreationTimestamp, DeletionTimestamp: f.Metadata.DeletionTimestamp,
 		},
-		Spec: corev1.NodeSpec{ProviderID: node.Spec.ProviderID},
+		Spec: corev1.NodeSpec{ProviderID: f.Spec.ProviderID},
 		Status: corev1.NodeStatus{
-			Addresses: node.Status.Addresses,
-			NodeInfo:  corev1.NodeSystemInfo{KubeletVersion: node.Status.NodeInfo.KubeletVersion},
+			Addresses: f.Status.Addresses,
+			NodeInfo:  corev1.NodeSystemInfo{KubeletVersion: f.Status.NodeInfo.KubeletVersion},
 		},
 	}
-	for key, value := range node.Annotations {
+	for key, value := range f.Metadata.Annotations {
 		if strings.Contains(key, "k3s") {
 			metav1.SetMetaDataAnnotation(&trimmed.ObjectMeta, key, value)
 		}
 	}
-	for _, condition := range node.Status.Conditions {
+	for _, condition := range f.Status.Conditions {
 		if condition.Type == corev1.NodeReady || condition.Type == k3s.EtcdIsVoterCondition {
 			trimmed.Status.Conditions = append(trimmed.Status.Conditions, condition)
 		}

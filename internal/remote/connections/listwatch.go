@@ -59,9 +59,9 @@ func (withoutWatchList) IsWatchListSemanticsUnSupported() bool { return true }
 
 func decodeNodeList(body []byte) (*corev1.NodeList, error) {
 	var response struct {
-		Kind     string          `json:"kind"`
-		Metadata metav1.ListMeta `json:"metadata"`
-		Items    []nodeFields    `json:"items"`
+		Kind     string             `json:"kind"`
+		Metadata metav1.ListMeta    `json:"metadata"`
+		Items    []cachedNodeFields `json:"items"`
 	}
 	if err := json.Unmarshal(body, &response); err != nil {
 		return nil, fmt.Errorf("decoding the list of server Nodes: %.200s", err.Error())
@@ -72,7 +72,7 @@ func decodeNodeList(body []byte) (*corev1.NodeList, error) {
 	}
 	list := &corev1.NodeList{ListMeta: response.Metadata}
 	for i := range response.Items {
-		list.Items = append(list.Items, *trimNode(response.Items[i].node()))
+		list.Items = append(list.Items, *response.Items[i].node())
 	}
 	return list, nil
 }
@@ -101,7 +101,7 @@ func (e nodeEvents) decode() (watch.EventType, runtime.Object, error) {
 	var event struct {
 		Type   watch.EventType `json:"type"`
 		Object struct {
-			nodeFields
+			cachedNodeFields
 			Code    int32               `json:"code"`
 			Reason  metav1.StatusReason `json:"reason"`
 			Message string              `json:"message"`
@@ -119,7 +119,7 @@ func (e nodeEvents) decode() (watch.EventType, runtime.Object, error) {
 		return event.Type, &metav1.Status{Status: metav1.StatusFailure, Code: object.Code, Reason: object.Reason, Message: text.Truncate(object.Message, maxMessage)}, nil
 	case watch.Added, watch.Modified, watch.Deleted, watch.Bookmark:
 		if err == nil && object.Kind == "Node" {
-			return event.Type, trimNode(object.node()), nil
+			return event.Type, object.node(), nil
 		}
 	}
 	return "", nil, errors.New("the event is not about a Node")

@@ -97,7 +97,7 @@ func (c typedClient) DeleteAllOf(ctx context.Context, object client.Object, opts
 	return c.send(ctx, object, false, func(o client.Object) error { return c.Client.DeleteAllOf(ctx, o, opts...) })
 }
 
-// List implements [client.Reader]. It reads Nodes in pages, and returns the fields that [trimNode] keeps and the name of the
+// List implements [client.Reader]. It reads Nodes in pages, and returns the [cachedNodeFields] and the name of the
 // Machine. List other kinds with [isolation.EachItem].
 func (c typedClient) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
 	nodes, isNodes := list.(*corev1.NodeList)
@@ -107,13 +107,12 @@ func (c typedClient) List(ctx context.Context, list client.ObjectList, opts ...c
 	}
 	*nodes = corev1.NodeList{}
 	size := 0
-	return isolation.EachItem(ctx, c, corev1.SchemeGroupVersion.WithKind("Node"), nodesPerPage, func(item *nodeFields) error {
+	return isolation.EachItem(ctx, c, corev1.SchemeGroupVersion.WithKind("Node"), nodesPerPage, func(item *cachedNodeFields) error {
 		if item.Kind != "" && item.Kind != "Node" {
 			return errors.New("the response is not a Node")
 		}
 		node := item.node()
-		machine := node.Annotations[clusterv1.MachineAnnotation]
-		if node = trimNode(node); machine != "" {
+		if machine := item.Metadata.Annotations[clusterv1.MachineAnnotation]; machine != "" {
 			metav1.SetMetaDataAnnotation(&node.ObjectMeta, clusterv1.MachineAnnotation, machine)
 		}
 		if size += node.Size(); size > maxNodeBytes {
