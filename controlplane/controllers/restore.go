@@ -43,7 +43,6 @@ func (s *scope) requestedRestore() *controlplanev1.RestoreSpec {
 // scaling.
 func planRestore(s *scope, p *plan) (exclusive bool) {
 	requested := s.requestedRestore()
-	first := s.Machines[s.record.Machine]
 	// A newer request takes over a restore while no server responds, and a trial once its servers are deleted.
 	superseded := requested != nil && !s.restore.endpointResponds
 	trialSuperseded := requested != nil && len(s.Machines) == 0
@@ -61,20 +60,44 @@ func planRestore(s *scope, p *plan) (exclusive bool) {
 		return false
 	case s.restore.endpointResponds:
 		return planDiscardOfRunningServers(s, p, requested)
-	case p.waitFor(restoreSnapshot, heldServersGivenUp(s)):
-		return false
-	case s.respondsOnConnection() && !s.discardsPreviousServers() && !s.discardHasBegun():
-		p.rejectRequest(s, stillConnectedMessage)
-		return false
-	case !s.record.Served && first != nil:
-		p.waitFor(restoreSnapshot, refusal.New(machineDeletingReason, "Deleting Machine %s, which never accepted requests", first.Name), hostBlocksDeletion(first))
-		p.abandon(first, s.draftRecord())
-	case !p.waitFor(restoreSnapshot, append(failed(s, mayRestore...), previousServersGone(s), trialPossible(s))...):
-		p.startRestore(s, initialization.Restore{RequestedAt: requested.RequestedAt, Snapshot: s.catalog().Requested().Name, Trial: s.needsTrial()})
-	case len(s.Machines) == 0 && !s.record.Served:
-		p.waitFor(restoreSnapshot, refusal.New(clusterLostReason, "To create a new cluster instead, remove spec.restore"))
+	default:
+		if !planStartOfRestore(s, p, requested) {
+			return false
+		}
 	}
 	p.requeue(fastPoll)
+	return true
+}
+
+// planStartOfRestore handles a restore request while no server responds at the endpoint.
+func planStartOfRestore(s *scope, p *plan, requested *controlplanev1.RestoreSpec) (exclusive bool) {
+	// A replacement may still recover all data, so scaling must continue.
+	if p.waitFor(restoreSnapshot, heldServersGivenUp(s)) {
+		return false
+	}
+
+	// A server that responds on an existing connection probably has newer data than the snapshot.
+	mayDiscard := s.discardsPreviousServers() || s.discardHasBegun()
+	if s.respondsOnConnection() && !mayDiscard {
+		p.rejectRequest(s, stillConnectedMessage)
+		return false
+	}
+
+	// A first server that never accepted requests has no data, but could still start a second cluster.
+	if first := s.Machines[s.record.Machine]; first != nil && !s.record.Served {
+		p.waitFor(restoreSnapshot, refusal.New(machineDeletingReason, "Deleting Machine %s, which never accepted requests", first.Name), hostBlocksDeletion(first))
+		p.abandon(first, s.draftRecord())
+		return true
+	}
+
+	if p.waitFor(restoreSnapshot, append(failed(s, mayRestore...), previousServersGone(s), trialPossible(s))...) {
+		// The request may be a leftover in the manifest of a new cluster.
+		if len(s.Machines) == 0 && !s.record.Served {
+			p.waitFor(restoreSnapshot, refusal.New(clusterLostReason, "To create a new cluster instead, remove spec.restore"))
+		}
+		return true
+	}
+	p.startRestore(s, initialization.Restore{RequestedAt: requested.RequestedAt, Snapshot: s.catalog().Requested().Name, Trial: s.needsTrial()})
 	return true
 }
 
@@ -236,7 +259,7 @@ func planRestoredServer(s *scope, p *plan) {
 	case !server.DeletionTimestamp.IsZero():
 		p.waitFor(restoreSnapshot, refusal.Wait(machineDeletingReason, "Waiting for Machine %s to be deleted before it is replaced", server.Name), hostBlocksDeletion(server))
 		p.abandon(server, record)
-	case !p.waitFor(restoreSnapshot, hasBootstrapData(s, server.Name)):
+	default:
 		explainRestoredServer(s, p, server)
 	}
 }
@@ -244,6 +267,9 @@ func planRestoredServer(s *scope, p *plan) {
 // explainRestoredServer reports why the restored server may not be ready. The operator never deletes its Machine on a timeout,
 // because the server may be serving clients although the operator cannot reach it.
 func explainRestoredServer(s *scope, p *plan, server *clusterv1.Machine) {
+	if p.waitFor(restoreSnapshot, hasBootstrapData(s, server.Name)) {
+		return
+	}
 	p.waitFor(restoreSnapshot, refusal.New(serverNotReadyReason, "%s", notInitializedMessage(s)))
 	if s.refusedByServer() {
 		return

@@ -96,23 +96,29 @@ func (p *planner) planRestarting() {
 func (p *planner) planRestart(server Server) {
 	step := taskStep(server, tokentask.Restart(p.Record.stepID("restart"), p.pair(p.next)))
 	awaited := "Machine " + server.Name + " to restart K3s"
-	switch result := p.Results[step.ID]; {
-	case server.Err != nil && !server.Unrecognized && p.Now.Sub(p.Record.Since.Time) < maxErrorDelay:
+	if server.Err != nil && !server.Unrecognized && p.Now.Sub(p.Record.Since.Time) < maxErrorDelay {
 		p.wait("Waiting for %s", awaited)
-	case p.waitForServers():
+		return
+	}
+	if p.waitForServers() {
+		return
+	}
+	switch result := p.Results[step.ID]; {
 	case result.State == nodetask.Failed:
 		p.fail(server, result)
 	case result.State == nodetask.Succeeded && p.Now.Sub(result.At) > maxErrorDelay:
 		p.fail(server, Result{Status: nodetask.Status{Message: "K3s restarted, but does not use the new tokens. Check its configuration"}})
 	case result.State == nodetask.Succeeded:
 		p.wait("Waiting for Machine %s to accept the new tokens", server.Name)
-	case p.waitFor(p.MayRestart(server.Name)):
-		// The recorded name blocks the removal of etcd members, which may be what the restart is waiting for. A task that had
-		// started would have stopped K3s by now.
-		if p.Now.Sub(p.Record.Since.Time) > maxErrorDelay && p.Now.Sub(result.At) > maxErrorDelay {
-			p.Record.Restarting = ""
-		}
 	default:
+		if p.waitFor(p.MayRestart(server.Name)) {
+			// The recorded name blocks the removal of etcd members, which may be what the restart is waiting for. A task that had
+			// started would have stopped K3s by now.
+			if p.Now.Sub(p.Record.Since.Time) > maxErrorDelay && p.Now.Sub(result.At) > maxErrorDelay {
+				p.Record.Restarting = ""
+			}
+			return
+		}
 		if p.Record.Restarting == "" {
 			p.enter(restarting, "")
 			p.Record.Restarting = server.Name
@@ -145,14 +151,21 @@ func (p *planner) planCleaningUp() {
 			done = p.await(step, "Machine "+server.Name+" to remove the previous tokens") && done
 		}
 	}
-	switch {
-	case !p.Verified:
+	if !p.Verified {
 		p.wait("Waiting for the servers to accept the token in Secret %s", token.SecretName(p.Cluster))
-	case !done || !p.await(p.deletePods(), "the Pods of the node tasks to be deleted"):
-	case p.SnapshotFailed || !p.waitFor(p.Snapshot(SnapshotAfter)):
-		// A failed snapshot does not block the end of the rotation, because older snapshots can still be restored.
-		p.enter(completed, "")
+		return
 	}
+	if !done {
+		return
+	}
+	if !p.await(p.deletePods(), "the Pods of the node tasks to be deleted") {
+		return
+	}
+	// A failed snapshot does not block the end of the rotation, because older snapshots can still be restored.
+	if !p.SnapshotFailed && p.waitFor(p.Snapshot(SnapshotAfter)) {
+		return
+	}
+	p.enter(completed, "")
 }
 
 // planCanceling removes the new tokens from each server that can be reached. It goes through the servers in the order of the

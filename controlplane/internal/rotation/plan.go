@@ -202,21 +202,41 @@ func (p *planner) planPhase() {
 		p.planPreparing()
 	case r.Phase == cleaningUp && p.Verified && p.Secrets.Current.Hash() != r.Next:
 		p.enter(canceled, "The rotation ended early, because the token Secret was changed")
-	case p.waitForSecrets():
-	case p.Stranded && r.in(reencrypting, restarting, committing):
-		// A new server with the previous token could join etcd and then exit, which costs a sole server its quorum. With the new
-		// token, it only waits until a server accepts that token.
+	default:
+		p.planOnServers()
+	}
+}
+
+// planOnServers plans the phases from staging to cleaning up, which need the new tokens and the servers.
+func (p *planner) planOnServers() {
+	r := &p.Record
+	if p.waitForSecrets() {
+		return
+	}
+
+	// A new server with the previous token could join etcd and then exit, which costs a sole server its quorum. With the new
+	// token, it only waits until a server accepts that token.
+	if p.Stranded && r.in(reencrypting, restarting, committing) {
 		p.enter(cleaningUp, "")
 		r.Stranded = true
-	case p.Unreachable != nil && r.Restarting != "" && p.Now.Sub(r.Since.Time) < maxErrorDelay:
-		// An outage is expected while a sole server restarts.
+		return
+	}
+
+	// An outage is expected while a sole server restarts.
+	if p.Unreachable != nil && r.Restarting != "" && p.Now.Sub(r.Since.Time) < maxErrorDelay {
 		p.wait("Waiting for Machine %s to restart K3s", r.Restarting)
-	case p.waitForNewServer(), p.waitFor(p.Unreachable), p.waitAfterFailure():
-	case r.Phase == staging:
+		return
+	}
+	if p.waitForNewServer() || p.waitFor(p.Unreachable) || p.waitAfterFailure() {
+		return
+	}
+
+	switch r.Phase {
+	case staging:
 		p.planStaging()
-	case r.Phase == reencrypting:
+	case reencrypting:
 		p.planReencrypting()
-	case r.Phase == cleaningUp:
+	case cleaningUp:
 		p.planCleaningUp()
 	default:
 		p.planRestarting()
@@ -230,7 +250,6 @@ func (p *planner) planStart() {
 	started := Record{
 		RequestedAt: metav1.NewTime(p.After), Previous: current.Hash(), PreviousCreatedAt: metav1.NewTime(p.createdAt()), NextCreatedAt: p.timestamp(),
 	}
-	serversObserved := !p.AwaitsSnapshot
 	switch {
 	case p.Secrets.Err != nil || p.Record.SwitchedFrom != "":
 		p.wait("Waiting for Secret %s to be updated", token.SecretName(p.Cluster))
@@ -239,17 +258,31 @@ func (p *planner) planStart() {
 		started.Next = found.Hash()
 		p.Record = started
 		p.enter(reencrypting, "")
-	case !p.NeedsServers(), p.waitFor(p.Unreachable, p.Unstable, p.Unknown, p.Joining):
-	case serversObserved && p.waitForServers():
-	case serversObserved && p.waitForPreviousToken():
-	case p.waitFor(p.Snapshot(SnapshotBefore)):
+	case p.NeedsServers():
+		if !p.waitBeforeStart() {
+			p.Record = started
+			p.enter(preparing, "")
+		}
+	}
+}
+
+// waitBeforeStart waits until the cluster is stable, its servers accept the current token, and a snapshot is saved.
+func (p *planner) waitBeforeStart() bool {
+	if p.waitFor(p.Unreachable, p.Unstable, p.Unknown, p.Joining) {
+		return true
+	}
+	if serversObserved := !p.AwaitsSnapshot; serversObserved {
+		if p.waitForServers() || p.waitForPreviousToken() {
+			return true
+		}
+	}
+	if p.waitFor(p.Snapshot(SnapshotBefore)) {
 		if !p.SnapshotFailed {
 			p.plan.RequeueAfter = time.Second
 		}
-	default:
-		p.Record = started
-		p.enter(preparing, "")
+		return true
 	}
+	return false
 }
 
 func (p *planner) planPreparing() {
