@@ -82,43 +82,74 @@ type hostResult struct {
 	problem *refusal.Error
 }
 
-// conclude interprets the result of [hostScope.script].
+// conclude interprets the result of [hostScope.script], with the handler for the host's recorded state. A failure means that the disk
+// was not read.
 func (s *hostScope) conclude(disk hostops.Report, failure *refusal.Error) hostResult {
-	c := claim.Of(s.host)
-	released := c.Phase == claim.Released && c.ID == disk.Claim
-	switch machine := s.holder(disk.Claim); {
+	switch c := claim.Of(s.host); {
+	case c.Phase == claim.Released:
+		return s.concludeReleased(c, disk, failure)
+	case s.claims():
+		return s.concludeReserved(c, disk, failure)
+	case s.holder(c.ID) != nil:
+		return s.concludeClaimed(c, disk, failure)
+	default:
+		return s.concludeUnused(c, disk, failure)
+	}
+}
+
+// concludeUnused handles a host whose object names no existing machine.
+func (s *hostScope) concludeUnused(c claim.Claim, disk hostops.Report, failure *refusal.Error) hostResult {
+	if failure != nil {
+		return hostResult{c, infrav1.HostUnavailable, failure}
+	}
+	return s.followDisk(disk)
+}
+
+// concludeReserved handles a host to which a claim was just sent.
+func (s *hostScope) concludeReserved(c claim.Claim, disk hostops.Report, failure *refusal.Error) hostResult {
+	if failure != nil {
+		// The claim may have been written, but nothing else. Its release lets the machine try a different host.
+		return hostResult{c.Release(s.now), infrav1.HostQuarantined, failure}
+	}
+	return s.followDisk(disk)
+}
+
+// concludeClaimed handles the host of a machine, which keeps the host while it is unreachable.
+func (s *hostScope) concludeClaimed(c claim.Claim, disk hostops.Report, failure *refusal.Error) hostResult {
+	if failure != nil {
+		return hostResult{c, infrav1.HostClaimed, failure}
+	}
+	return s.followDisk(disk)
+}
+
+// concludeReleased handles a host whose cleanup is due or running. The cleanup has succeeded once the disk has no claim.
+func (s *hostScope) concludeReleased(c claim.Claim, disk hostops.Report, failure *refusal.Error) hostResult {
+	switch {
 	case failure != nil:
-		return s.concludeUnread(failure)
-	case released && disk.Running:
+		return quarantine(c, failure)
+	case disk.Claim == "":
+		return hostResult{state: infrav1.HostCleaning, problem: refusal.Wait(infrav1.CleaningReason, "Waiting for the check of the cleaned host")}
+	case disk.Claim != c.ID:
+		return s.followDisk(disk)
+	case disk.Running:
 		return hostResult{c, infrav1.HostCleaning, refusal.Wait(infrav1.CleaningReason, "Waiting for the cleanup to finish")}
-	case released:
-		return quarantine(c, refusal.New(infrav1.CleanupFailedReason, "The cleanup failed: %s", cmp.Or(disk.Failure, "it was interrupted")))
+	}
+	return quarantine(c, refusal.New(infrav1.CleanupFailedReason, "The cleanup failed: %s", cmp.Or(disk.Failure, "it was interrupted")))
+}
+
+// followDisk derives the state from the disk alone, because the object may come from a backup or from Git.
+func (s *hostScope) followDisk(disk hostops.Report) hostResult {
+	switch machine := s.holder(disk.Claim); {
 	case machine != nil:
 		return hostResult{claim: claim.Claim{ID: disk.Claim, Machine: machine.Name, Phase: claim.Claimed}, state: infrav1.HostClaimed}
 	case disk.Claim != "":
 		return hostResult{state: infrav1.HostUnavailable, problem: refusal.New(infrav1.UnknownClaimReason,
 			"The host has the data of machine %s, which does not use this object. The operator will not erase it. See "+manual+"#free-a-host",
 			cmp.Or(disk.Owner, disk.Claim))}
-	case c.Phase == claim.Released:
-		return hostResult{state: infrav1.HostCleaning, problem: refusal.Wait(infrav1.CleaningReason, "Waiting for the check of the cleaned host")}
 	case disk.Failure != "":
 		return hostResult{state: infrav1.HostUnavailable, problem: refusal.New(infrav1.UnfitReason, "The check failed: %s", disk.Failure)}
 	}
 	return hostResult{state: infrav1.HostAvailable}
-}
-
-func (s *hostScope) concludeUnread(failure *refusal.Error) hostResult {
-	switch c := claim.Of(s.host); {
-	case s.claims():
-		// The claim may have been written, but nothing else. Its release lets the machine try a different host.
-		return hostResult{c.Release(s.now), infrav1.HostQuarantined, failure}
-	case c.Phase == claim.Released:
-		return quarantine(c, failure)
-	case s.holder(c.ID) != nil:
-		return hostResult{c, infrav1.HostClaimed, failure}
-	default:
-		return hostResult{c, infrav1.HostUnavailable, failure}
-	}
 }
 
 func quarantine(c claim.Claim, cause *refusal.Error) hostResult {
