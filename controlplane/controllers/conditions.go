@@ -144,8 +144,9 @@ func (p *plan) withWaits(message string, changes ...change) string {
 func remediatingCondition(s *scope, p *plan) metav1.Condition {
 	var messages []string
 	for _, name := range machines.Names(s.Unhealthy()) {
+		deletesNow := p.remediate != nil && p.remediate.Machine == name
 		switch {
-		case !s.Machines[name].DeletionTimestamp.IsZero(), p.remediate != nil && p.remediate.Machine == name:
+		case !s.Machines[name].DeletionTimestamp.IsZero() || deletesNow:
 			messages = append(messages, "Machine "+name+" is being deleted and will be replaced")
 		case p.refused != nil && p.refused.machine.Name == name:
 			messages = append(messages, "Machine "+name+": "+p.refused.Message)
@@ -256,7 +257,9 @@ func restoredCondition(s *scope, p *plan) (metav1.Condition, bool) {
 	switch last := record.Restore; {
 	case requested.Snapshot == "" && !record.Restores():
 		return metav1.Condition{}, false
-	case last == nil, requested.Snapshot != "" && !last.Settles(requested.RequestedAt):
+	case last == nil:
+		return restoring(requested.Snapshot), true
+	case requested.Snapshot != "" && !last.Settles(requested.RequestedAt):
 		return restoring(requested.Snapshot), true
 	case last.Result == "":
 		return restoring(last.Snapshot), true

@@ -80,7 +80,9 @@ func etcdCondition(s *scope) metav1.Condition {
 		return condition(healthy, metav1.ConditionUnknown, controlplanev1.EtcdUnknownReason, notInitializedMessage(s))
 	case alarm != nil:
 		return condition(healthy, metav1.ConditionFalse, controlplanev1.EtcdAlarmReason, alarm.Message)
-	case s.alarmMayPersist(), unknown != nil && s.etcdGraceLeft() > 0:
+	case s.alarmMayPersist():
+		return *last
+	case unknown != nil && s.etcdGraceLeft() > 0:
 		return *last
 	case unknown != nil:
 		return condition(healthy, metav1.ConditionUnknown, controlplanev1.EtcdUnknownReason,

@@ -213,10 +213,11 @@ func (s *scope) needsSnapshot(d disruption) bool {
 	switch {
 	case d.remove != nil, d.restart != nil, policy == controlplanev1.SnapshotNever, !s.embeddedEtcd(), !s.initialized():
 		return false
-	case s.onlyHeldServers(), d.remediate != nil && !s.etcd().MayBeHealthyVoter(d.delete):
-		// Skip the snapshot in two cases:
-		//   - All servers are being deleted and the cluster is unreachable, so no snapshot can be taken.
-		//   - A remediation deletes a server that is not a healthy etcd voter, which puts no data at risk.
+	case s.onlyHeldServers():
+		// All servers are being deleted and the cluster is unreachable, so no snapshot can be taken.
+		return false
+	case d.remediate != nil && !s.etcd().MayBeHealthyVoter(d.delete):
+		// Deleting a server that is not a healthy etcd voter puts no data at risk.
 		return false
 	case policy == controlplanev1.SnapshotAlways && len(s.outdated()) > 0 && !s.rolloutHasBegun():
 		return true

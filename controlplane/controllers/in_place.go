@@ -101,9 +101,11 @@ func (p *plan) planNextUpdate(s *scope) {
 	if last.Phase == inplace.Stopped {
 		retryAt := last.RetryAt()
 		retries := !retryAt.IsZero()
-		switch requested := s.ControlPlane.Annotations[controlplanev1.RetryInPlaceUpdateAnnotation] == "true"; {
-		case requested, strategy.Type != controlplanev1.InPlace, last.Target != inplace.Digest(&s.ControlPlane.Spec),
-			retries && !s.isOutdated(s.Machines[last.Machine]):
+		requested := s.ControlPlane.Annotations[controlplanev1.RetryInPlaceUpdateAnnotation] == "true"
+		specChanged := strategy.Type != controlplanev1.InPlace || last.Target != inplace.Digest(&s.ControlPlane.Spec)
+		nothingToRetry := retries && !s.isOutdated(s.Machines[last.Machine])
+		switch {
+		case requested || specChanged || nothingToRetry:
 			p.update.Record = &inplace.Record{}
 			last = inplace.Record{}
 		case !retries || s.now.Before(retryAt):

@@ -205,9 +205,10 @@ func pollInterval(s *scope) time.Duration {
 // recordStep records whether carrying out the plan has completed a step of an operation. It requeues the plan if no watch event
 // follows that step.
 func (p *plan) recordStep(memory *clusterState, now time.Time) {
+	rotationAdvanced := p.rotation.Record != nil || slices.ContainsFunc(p.rotation.Steps, memory.rotationResults.Succeeded)
+	updateTaskSucceeded := p.update.Action != "" && memory.updateResult.State == nodetask.Succeeded
 	switch {
-	case p.rotation.Record != nil, slices.ContainsFunc(p.rotation.Steps, memory.rotationResults.Succeeded),
-		p.update.Record != nil, p.update.Action != "" && memory.updateResult.State == nodetask.Succeeded:
+	case rotationAdvanced || p.update.Record != nil || updateTaskSucceeded:
 		memory.lastStep = now
 		p.requeue(nextStep)
 	case p.handOver != nil, p.remove != nil, len(p.release) > 0:

@@ -47,8 +47,9 @@ func (r *Restore) Settles(requestedAt metav1.Time) bool {
 	// A recorded request that is dated in the future must not block all restores until then. A request with an earlier date
 	// therefore still runs if it is dated after r.DecidedAt. For example, a request that is dated Friday but was handled on
 	// Monday does not block a new request that is dated Tuesday.
-	return requestedAt.Equal(&r.RequestedAt) ||
-		requestedAt.Before(&r.RequestedAt) && (r.DecidedAt.IsZero() || !requestedAt.After(r.DecidedAt.Time))
+	afterDecision := !r.DecidedAt.IsZero() && requestedAt.After(r.DecidedAt.Time)
+	superseded := requestedAt.Before(&r.RequestedAt) && !afterDecision
+	return requestedAt.Equal(&r.RequestedAt) || superseded
 }
 
 // Restores reports whether a snapshot restore is in progress. A restore ends only when the restored server has responded and all
@@ -66,7 +67,10 @@ func RequestedRestore(controlPlane *controlplanev1.KThreesControlPlane) *control
 // The receiver must be the result of [Parse] for the same control plane.
 func (p Parsed) RequestedRestore(controlPlane *controlplanev1.KThreesControlPlane) *controlplanev1.RestoreSpec {
 	requested := &controlPlane.Spec.Restore
-	if requested.Snapshot == "" || p.Err != nil || p.Record != nil && p.Record.Restore != nil && p.Record.Restore.Settles(requested.RequestedAt) {
+	if requested.Snapshot == "" || p.Err != nil {
+		return nil
+	}
+	if handled := p.Record != nil && p.Record.Restore != nil && p.Record.Restore.Settles(requested.RequestedAt); handled {
 		return nil
 	}
 	return requested

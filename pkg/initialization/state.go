@@ -160,7 +160,8 @@ func (p Parsed) initializationEvidence(facts Facts) string {
 		if first && record.GaveUp(machine) {
 			continue
 		}
-		if machine.Status.NodeRef.IsDefined() || !first && hasBootstrapData(machine) {
+		joins := !first && hasBootstrapData(machine)
+		if machine.Status.NodeRef.IsDefined() || joins {
 			return "Machine " + machine.Name + " has bootstrap data"
 		}
 	}

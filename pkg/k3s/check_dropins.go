@@ -59,11 +59,12 @@ func (c *checker) checkKey(file *dropIn, setting dropInSetting) bool {
 		// secret.
 		quoted = "a key"
 	}
+	agentOnly := c.server && !key.Server
 	switch {
 	case !known && newerThanKeys(c.version):
 	case !c.server && !key.Agent:
 		c.warn("%s has %s that a K3s agent does not support, so the agent may not start. Remove the key", file.field(), quoted)
-	case c.server && !key.Server || !key.existsIn(c.version):
+	case agentOnly || !key.existsIn(c.version):
 		c.warn("%s has %s that K3s %s does not support and will ignore. Correct or remove the key", file.field(), quoted, c.version)
 	case strings.HasPrefix(name, "cluster-reset") && c.effective.Effective(name) != c.effective.defaultOf(name):
 		c.fail("%s sets %s, which would reset etcd every time K3s starts. Remove it, and use spec.restore", file.field(), name)

@@ -64,8 +64,10 @@ func (c *checker) checkMaskSize(pods ranges, prefix netip.Prefix, flag string, m
 	}
 	const advice = "Change the range, or set %s=%d in serverConfig.kubeControllerManagerArgs"
 	fitting := prefix.Bits() + min(hostBits/2, maxIPv6NodeBits)
-	switch bits := mask - prefix.Bits(); {
-	case bits < 0, prefix.Addr().Is6() && bits > maxIPv6NodeBits:
+	bits := mask - prefix.Bits()
+	tooManyNodes := prefix.Addr().Is6() && bits > maxIPv6NodeBits
+	switch {
+	case bits < 0 || tooManyNodes:
 		c.failIf(certain, "%s has the range %s, which kube-controller-manager cannot divide into a /%d for each Node, so K3s will not start. "+advice,
 			pods.source, c.quote(pods.setting, prefix), mask, flag, fitting)
 	case bits == 0 && c.effective.Effective("flannel-backend") != "none":

@@ -87,8 +87,9 @@ func isText(data []byte) bool {
 
 func isTextRune(r rune) bool {
 	const lineSeparator, paragraphSeparator = 0x2028, 0x2029
+	printableASCII := r >= ' ' && r <= '~'
 	switch {
-	case r == '\t', r == '\n', r >= ' ' && r <= '~':
+	case r == '\t', r == '\n', printableASCII:
 		return true
 	case r == lineSeparator, r == paragraphSeparator:
 		return false

@@ -60,8 +60,10 @@ type file struct{ *yaml.Node }
 func (f file) find(name string) (int, error) {
 	found := -1
 	for i := 0; i < len(f.Content); i += 2 {
-		switch key := f.Content[i].Value; {
-		case key == name+"+", key == name && found >= 0:
+		key := f.Content[i].Value
+		repeated := key == name && found >= 0
+		switch {
+		case key == name+"+" || repeated:
 			return 0, errRepeated
 		case key == name:
 			found = i

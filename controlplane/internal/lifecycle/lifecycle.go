@@ -36,10 +36,12 @@ type Start struct {
 // reconcile must end.
 func (s Start) Read(ctx context.Context, key client.ObjectKey, controlPlane paused.ConditionSetter) (*clusterv1.Cluster, error) {
 	// The watch filter is checked here, because the watches of related objects, such as Secrets, do not apply it.
-	switch err := s.Client.Get(ctx, key, controlPlane); {
+	err := s.Client.Get(ctx, key, controlPlane)
+	filtered := s.WatchFilterValue != "" && !labels.HasWatchLabel(controlPlane, s.WatchFilterValue)
+	switch {
 	case client.IgnoreNotFound(err) != nil:
 		return nil, err
-	case err != nil, s.WatchFilterValue != "" && !labels.HasWatchLabel(controlPlane, s.WatchFilterValue):
+	case err != nil || filtered:
 		s.Forget(err != nil)
 		return nil, nil
 	}

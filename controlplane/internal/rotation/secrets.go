@@ -108,11 +108,13 @@ func (s *Secrets) wanted(in SyncInput) (current, next *token.Token, ends bool) {
 	// During a restore the user may choose the token, because the operator does not know the token of every snapshot.
 	chosenByUser := in.Restoring && current != nil
 	contradictsRecord := r.Exists() && current.Hash() != r.current()
+	commitsNext := r.committed() && recorded
+	lostDuringCleanup := r.Phase == cleaningUp && current == nil
 	switch {
 	case r.Exclusive() && !chosenByUser:
 		current, next = s.find(r.Previous), s.find(r.Next)
 	case r.Exclusive():
-	case r.committed() && recorded, r.Phase == cleaningUp && current == nil:
+	case commitsNext || lostDuringCleanup:
 		current = s.find(r.Next)
 		next = nil
 		ends = true

@@ -55,12 +55,13 @@ func podPathProblem(spec *bootstrapv1.KThreesConfigSpec, flag, at string) (messa
 	}
 	mounted, scratch := path.Join(hostedserver.FilesDir, path.Base(at)), within(hostedserver.ScratchDirs()...)
 	given := slices.ContainsFunc(spec.Files, func(file bootstrapv1.File) bool { return file.Path == mounted })
+	usesGivenFile := given && at == mounted
 	switch {
 	case flag == "audit-log-path":
 		if path.IsAbs(at) && !scratch && !within("/dev", "/proc") && (!within(hostedserver.VolumeDir) || spec.ServerConfig.HasDatastore()) {
 			return "is on the Pod's read-only file system, so kube-apiserver will not start. Use - for the Pod's log, or a path in /tmp", true
 		}
-	case !fileFlag.MatchString(flag), given && at == mounted, within(providedDirs...):
+	case !fileFlag.MatchString(flag) || usesGivenFile || within(providedDirs...):
 	case given:
 		return "names a file that the Pod does not have. Use the path " + mounted, slices.Contains(requiredFiles, flag)
 	case path.IsAbs(at):

@@ -120,8 +120,11 @@ func (b *backup) checkNotOutdated(ctx context.Context, m *target.Management, sav
 	isSaved := func(server []byte) bool { return tokentext.Same(server, saved.secret.Data[serverTokenKey]) }
 	var sameCluster, newer bool
 	for hash, kept := range history.ByHash {
-		sameCluster = sameCluster || isSaved([]byte(kept.Server))
-		newer = newer || !saved.contains(kept.Server) || hash == history.Current && !isSaved([]byte(kept.Server))
+		currentInBackup := isSaved([]byte(kept.Server))
+		generatedSince := !saved.contains(kept.Server)
+		committedSince := hash == history.Current && !currentInBackup
+		sameCluster = sameCluster || currentInBackup
+		newer = newer || generatedSince || committedSince
 	}
 	// An existing token Secret is more reliable than the history, which also contains the unused tokens of a canceled rotation.
 	live, err := clustersecret.Read(ctx, client.ObjectKey{Namespace: b.Namespace, Name: token.SecretName(b.Cluster)}, m)
@@ -129,7 +132,9 @@ func (b *backup) checkNotOutdated(ctx context.Context, m *target.Management, sav
 		return err
 	}
 	if err == nil {
-		newer = newer && !isSaved(live.Data[serverTokenKey]) || hasNextTokens(live) && !saved.contains(string(live.Data[nextTokenKey]))
+		rotatedSince := newer && !isSaved(live.Data[serverTokenKey])
+		startedSince := hasNextTokens(live) && !saved.contains(string(live.Data[nextTokenKey]))
+		newer = rotatedSince || startedSince
 	}
 	if !sameCluster || !newer {
 		return nil

@@ -58,8 +58,9 @@ func (c *comparison) compareInPlace(ctx context.Context, o *objectDiff, changed 
 		server.PreviousCAs = server.PreviousCAs || rotatesInPlace
 		fields := outdated.Compare(spec, server, c.now)
 		machine.RestartFields, machine.ReplaceFields = fields.Restart, fields.Replace
+		fallsBack := mayReplace && len(fields.Replace) > 0
 		switch {
-		case replacesAll, mayReplace && len(fields.Replace) > 0:
+		case replacesAll || fallsBack:
 			o.Replaced = append(o.Replaced, machine)
 		case len(fields.Replace) > 0:
 			o.Waiting, o.BlockedFields = append(o.Waiting, machine), append(o.BlockedFields, fields.Replace...)

@@ -219,6 +219,7 @@ func (c *comparison) handleServed(ctx context.Context, o manifest.Object) error 
 	ref := refOf(o)
 	owner, _, _ := unstructured.NestedString(wanted.Object, "spec", "clusterName")
 	own := owner == c.Cluster.Name || slices.Contains(c.workers, ref)
+	ownMachines := own && ref.kind.Group == clusterv1.GroupVersion.Group && slices.Contains([]string{poolKind.Kind, "MachineSet", "Machine"}, o.Kind)
 	switch {
 	case ref == objectRef{clusterKind, c.Cluster.Name}:
 		return c.compareCluster(ctx, o, wanted)
@@ -232,7 +233,7 @@ func (c *comparison) handleServed(ctx context.Context, o manifest.Object) error 
 		return c.compareDeployment(ctx, o, wanted)
 	case c.templates.Has(ref):
 		return c.compareTemplate(ctx, o, wanted)
-	case c.poolParts.Has(ref), own && ref.kind.Group == clusterv1.GroupVersion.Group && slices.Contains([]string{poolKind.Kind, "MachineSet", "Machine"}, o.Kind):
+	case c.poolParts.Has(ref) || ownMachines:
 		return c.compareUnpredictable(ctx, o, wanted)
 	case owner != "" && !own:
 		c.skip(o, "the object belongs to a different Cluster")

@@ -122,7 +122,10 @@ func restoreSnapshots(ctx context.Context, c *cli.Env, cmd *cobra.Command, f *re
 			}
 			// If the same restore finished less than an hour ago, prompt even with --yes. The command may have been rerun by
 			// accident, and would discard the cluster's data a second time.
-			prompt = prompt || f.discard && last.Status == metav1.ConditionTrue && c.Now().Sub(last.LastTransitionTime.Time) < time.Hour
+			justFinished := last.Status == metav1.ConditionTrue && c.Now().Sub(last.LastTransitionTime.Time) < time.Hour
+			if f.discard && justFinished {
+				prompt = true
+			}
 		}
 	}
 	if len(wanted)+len(restores) == 0 {

@@ -142,10 +142,11 @@ func (r *rolloutState) waitsFor(now time.Time) string {
 	if r.runsPods {
 		units = "Pods"
 	}
+	staleCondition := rollingOut != nil && rollingOut.ObservedGeneration < r.object.GetGeneration()
 	switch counts := r.count(); {
 	case r.after.After(now):
 		return "the rollout is scheduled for " + r.after.UTC().Format(time.RFC3339) + " (rollout.after)"
-	case r.observedGeneration < r.object.GetGeneration(), rollingOut != nil && rollingOut.ObservedGeneration < r.object.GetGeneration():
+	case r.observedGeneration < r.object.GetGeneration() || staleCondition:
 		return "the controller has not processed the latest spec yet"
 	case conditions.GetReason(r.object, controlplanev1.RestoredCondition) == controlplanev1.RestoringReason:
 		return "a snapshot is being restored"

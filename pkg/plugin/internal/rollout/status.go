@@ -214,10 +214,11 @@ func (w *rolloutWatcher) poll(ctx context.Context) (bool, error) {
 			continue
 		}
 		progress, err := w.read(ctx, r)
+		deleted := apierrors.IsNotFound(err) && !apierrors.IsUnexpectedServerError(err)
 		switch {
 		case err == nil:
 			w.update(i, progress)
-		case ctx.Err() != nil, errors.Is(err, errBeingDeleted), apierrors.IsNotFound(err) && !apierrors.IsUnexpectedServerError(err):
+		case ctx.Err() != nil || errors.Is(err, errBeingDeleted) || deleted:
 			return false, err
 		default:
 			if !w.failing {

@@ -159,9 +159,11 @@ func (t *rotationTracker) unfinishedAdvice() string {
 // poll updates the result from the control plane. A failed read does not end the wait, because the rotation continues regardless.
 // Such a failure is expected if the management cluster manages itself, and its only server restarts.
 func (t *rotationTracker) poll(ctx context.Context) {
-	switch err := t.Refresh(ctx); {
+	err := t.Refresh(ctx)
+	deleting := err == nil && !t.KThrees().DeletionTimestamp.IsZero()
+	switch {
 	case err != nil && ctx.Err() != nil:
-	case apierrors.IsNotFound(err), err == nil && !t.KThrees().DeletionTimestamp.IsZero():
+	case apierrors.IsNotFound(err) || deleting:
 		t.result.Result, t.result.Message = rotationSuperseded, "The control plane was deleted, or moved to a different management cluster"
 	case err != nil:
 		t.result.Message = "Waiting for the management cluster: " + err.Error()

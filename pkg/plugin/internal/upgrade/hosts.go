@@ -24,7 +24,9 @@ func checkCgroups(ctx context.Context, s *target.Scope, steps [][]*versionedObje
 	}
 	hosts := &infrav1.KThreesSSHHostList{}
 	switch err := s.Client.List(ctx, hosts, client.InNamespace(s.Cluster.Namespace)); {
-	case meta.IsNoMatchError(err), target.LacksPermission(err), err == nil && len(hosts.Items) == 0:
+	case meta.IsNoMatchError(err), target.LacksPermission(err):
+		return nil
+	case err == nil && len(hosts.Items) == 0:
 		return nil
 	case err != nil:
 		return fmt.Errorf("listing the KThreesSSHHosts: %w", err)

@@ -213,10 +213,11 @@ func runUpgrade(ctx context.Context, c *cli.Env, progress io.Writer, o upgradeOp
 	if err := c.Print(result); err != nil {
 		return err
 	}
+	unfinished := !o.dryRun && result.anyInState(upgradePending, upgradeRunning)
 	switch {
 	case ctx.Err() != nil:
 		return errors.New("interrupted: rollouts that have started continue. Run the same command again to resume the upgrade")
-	case result.anyInState(upgradeRefused, upgradeFailed), !o.dryRun && result.anyInState(upgradePending, upgradeRunning):
+	case result.anyInState(upgradeRefused, upgradeFailed) || unfinished:
 		return cli.ErrNegativeResult
 	case o.dryRun && slices.ContainsFunc(result.Clusters, func(c *clusterUpgrade) bool { return c.State == upgradePending && c.Message != "" }):
 		return errors.New("some clusters could not be checked: see the message for each cluster in the output")
