@@ -18,7 +18,7 @@ import (
 	"github.com/capk3s/capk3s/bootstrap/rendered"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
-	"github.com/capk3s/capk3s/controlplane/internal/remotehosts"
+	"github.com/capk3s/capk3s/controlplane/internal/k0smotron"
 	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
@@ -164,7 +164,7 @@ func snapshotSurvivesCleanup(s *scope) *refusal.Error {
 	spec := &s.ControlPlane.Spec
 	dataDir := s.serverConfig("").DataDir()
 	kind := spec.MachineTemplate.Spec.InfrastructureRef.Kind
-	existingHosts := kind == infrav1.MachineTemplateKind || kind == remotehosts.Kind+"Template"
+	existingHosts := kind == infrav1.MachineTemplateKind || kind == k0smotron.Kind+"Template"
 	if !existingHosts || !strings.HasPrefix(path.Clean(spec.Restore.Snapshot), dataDir+"/") || len(s.Machines) == 0 {
 		return nil
 	}

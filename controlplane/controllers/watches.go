@@ -24,8 +24,8 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/k0smotron"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
-	"github.com/capk3s/capk3s/controlplane/internal/remotehosts"
 	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
 	"github.com/capk3s/capk3s/internal/cache/clusterindex"
 	"github.com/capk3s/capk3s/internal/remote/isolation"
@@ -49,7 +49,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	if err != nil {
 		return err
 	}
-	hosts := &remotehosts.Reconciler{Client: r.Client, APIReader: r.APIReader, WatchFilterValue: r.WatchFilterValue}
+	hosts := &k0smotron.Reconciler{Client: r.Client, APIReader: r.APIReader, WatchFilterValue: r.WatchFilterValue}
 	if err := hosts.SetupWithManager(mgr, controller.Options{SkipNameValidation: options.SkipNameValidation}); err != nil {
 		return err
 	}

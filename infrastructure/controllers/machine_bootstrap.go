@@ -18,7 +18,7 @@ import (
 	"github.com/capk3s/capk3s/internal/backoff"
 	"github.com/capk3s/capk3s/internal/existinghosts"
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
-	"github.com/capk3s/capk3s/internal/nodetask/hostscript"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostscript"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 

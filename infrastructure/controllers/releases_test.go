@@ -29,7 +29,7 @@ func TestCaptureFixtures(t *testing.T) {
 		t.Skip(`"make release-fixtures" runs it for a release with the infrastructure provider`)
 	}
 	changed, err := exec.CommandContext(t.Context(), "git", "diff", "--name-only", release.Commit, "--",
-		":/infrastructure", ":/internal/nodetask/hostscript", ":/!*_test.go").Output()
+		":/infrastructure", ":/internal/existinghosts/hostscript", ":/!*_test.go").Output()
 	require.NoError(t, err)
 	require.Empty(t, string(changed), "the checkout must have the infrastructure provider of the release")
 

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
-	"github.com/capk3s/capk3s/internal/nodetask/hostscript"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostscript"
 )
 
 func TestRender_RefusesAnUnfitHostUnlessTheSpecRepairsIt(t *testing.T) {

@@ -13,7 +13,7 @@ import (
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts/claim"
-	"github.com/capk3s/capk3s/internal/nodetask/hostscript"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostscript"
 )
 
 //go:embed operations.sh

@@ -1,4 +1,4 @@
-package remotehosts
+package k0smotron
 
 import (
 	"testing"

@@ -1,4 +1,4 @@
-package remotehosts
+package k0smotron
 
 import (
 	"context"
@@ -44,6 +44,7 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager, options controller.Optio
 		spec := &o.(*clusterv1.Machine).Spec
 		return spec.InfrastructureRef.Kind == Kind && spec.Bootstrap.ConfigRef.Kind == bootstrapv1.KThreesConfigKind
 	})
+	// The name appears in metrics, so it must not change.
 	err := ctrl.NewControllerManagedBy(mgr).Named("remotehosts").WithOptions(options).For(&clusterv1.Machine{}, builder.WithPredicates(onExistingHost)).Complete(r)
 	if err != nil {
 		return fmt.Errorf("setting up the controller for existing hosts: %w", err)

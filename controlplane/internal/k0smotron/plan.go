@@ -1,8 +1,8 @@
-// Package remotehosts protects the hosts of k0smotron's RemoteMachines.
+// Package k0smotron protects the hosts of k0smotron's RemoteMachines.
 //
 // k0smotron keeps a host's reservation only in a status, which a move or a restore of the objects drops. It then gives a running
 // Machine the address of any free host, and cleans that host when the Machine is deleted.
-package remotehosts
+package k0smotron
 
 import (
 	"fmt"
