@@ -33,6 +33,7 @@ generate: $(CONTROLLER_GEN) $(CRD_REF_DOCS) ## Generate deepcopy code, CRDs, RBA
 api_reference = $(CRD_REF_DOCS) --config=hack/tools/crd-ref-docs.yaml --renderer=markdown --log-level=ERROR \
 	--source-path=./$(1) --output-path=docs/api/$(2).md
 
+# generate-check: Fail if a generated file is out of date.
 .PHONY: generate-check
-generate-check: $(CONTROLLER_GEN) $(CRD_REF_DOCS) ## Fail if a generated file is out of date
+generate-check: $(CONTROLLER_GEN) $(CRD_REF_DOCS)
 	@hack/make/generate-check.sh

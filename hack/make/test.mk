@@ -18,11 +18,13 @@ each_module = @for module in $(NESTED_MODULES); do \
 .PHONY: lint lint-root lint-modules
 lint: lint-root lint-modules ## Run golangci-lint (including go vet) on every module, and actionlint on the workflows
 
-lint-root: $(GOLANGCI_LINT) $(ACTIONLINT) ## Lint the root module and the workflows
+# lint-root: Lint the root module and the workflows.
+lint-root: $(GOLANGCI_LINT) $(ACTIONLINT)
 	$(ACTIONLINT) -shellcheck= -pyflakes= .github/workflows/*.yml
 	$(GOLANGCI_LINT) run --allow-serial-runners --build-tags $(FLEET_TAGS),upgrade,docker ./...
 
-lint-modules: $(GOLANGCI_LINT) ## Lint the other modules
+# lint-modules: Lint the other modules.
+lint-modules: $(GOLANGCI_LINT)
 	$(call each_module,$(GOLANGCI_LINT) run --allow-serial-runners --build-tags $(NESTED_TAGS) ./...)
 
 # This target is in no tier, because it compiles all dependencies a second time.
@@ -81,11 +83,13 @@ test-quick: ## Run the product's tests that need no API server, and skip those w
 .PHONY: test-unit test-repository test-product test-integration test-harness
 test-unit: test-product test-repository simulation test-integration test-harness ## Run the tests of all packages, including the envtest suites
 
-test-repository: test-deps pinned-binaries ## Test the compatibility with releases, the docs, the manifests, the generators and the test helpers
+# test-repository: Test the compatibility with releases, the docs, the manifests, the generators and the test helpers.
+test-repository: test-deps pinned-binaries
 	@$(call depending_on,$(THIRD_PARTY_BINARIES) config) go run ./test/envtest/cmd/share $(GO_TEST) $(REPOSITORY_PACKAGES)
 	$(show_totals)
 
-test-product: test-deps demo-binaries ## Run the unit and envtest suites of the product, with 100 simulated clusters
+# test-product: Run the unit and envtest suites of the product, with 100 simulated clusters.
+test-product: test-deps demo-binaries
 	@$(call depending_on,$(THIRD_PARTY_BINARIES) config) go run ./test/envtest/cmd/share $(GO_TEST) $(PRODUCT_PACKAGES)
 	$(show_totals)
 
@@ -95,12 +99,14 @@ test-integration: test-deps pinned-binaries ## Run both providers against Cluste
 	@$(call depending_on,$(THIRD_PARTY_BINARIES) $(BIN)/capk3s-manager) $(GO_TEST) $(RACE_PARALLELISM) ./test/integration
 	$(show_totals)
 
-test-harness: deps test-binaries ## Run the tests of the test environment, the release tool and the other modules
+# test-harness: Run the tests of the test environment, the release tool and the other modules.
+test-harness: deps test-binaries
 	@$(call depending_on,$(ENVIRONMENT_INPUTS)) $(GO_TEST) $(HARNESS_PACKAGES)
 	$(call each_module,$(GO_TEST) ./...)
 
+# test-plain: Check that "go test ./..." passes without the binaries, as in a fresh clone.
 .PHONY: test-plain
-test-plain: ## Check that "go test ./..." passes without the binaries, as in a fresh clone
+test-plain:
 	empty=$$(mktemp -d) && trap 'rm -rf $$empty' EXIT && \
 		CAPK3S_CACHE=$$empty KUBEBUILDER_ASSETS= CAPK3S_NO_SKIP= CI= $(GO_TEST) ./...
 
@@ -110,20 +116,23 @@ GO_TEST_E2E := go test -vet=off -tags e2e
 # because each step has its own.
 e2e = @$(call depending_on,$(ENVIRONMENT_INPUTS)) $(GO_TEST_E2E) -timeout $(if $(K3S_BINARY),0,120m) -parallel 99 $(1) $(GO_TEST_FLAGS) ./test/e2e
 
+# test-smoke: Run one end-to-end test: create a cluster, delete its token, restart it, delete it.
 .PHONY: test-smoke test-smoke-oldest test-e2e-core test-e2e
-test-smoke: test-deps demo-binaries ## Run one end-to-end test: create a cluster, delete its token, restart it, delete it
+test-smoke: test-deps demo-binaries
 	$(call e2e,-run '^TestSmoke_')
 	$(show_totals)
 
 # Only the management cluster runs the oldest Kubernetes. The workload cluster keeps the newer version.
+# test-smoke-oldest: Run the smoke test with the oldest supported Kubernetes and Cluster API.
 test-smoke-oldest: export CAPK3S_MANAGEMENT_KUBERNETES := $(OLDEST_KUBERNETES_DIR)
 test-smoke-oldest: export CAPK3S_MANAGEMENT_CAPI := $(OLDEST_CAPI_DIR)
 test-smoke-oldest: ENVIRONMENT_INPUTS += $(OLDEST_KUBERNETES_DIR) $(OLDEST_CAPI_DIR)
-test-smoke-oldest: test-deps pinned-binaries oldest-kubernetes oldest-capi ## Run the smoke test with the oldest supported Kubernetes and Cluster API
+test-smoke-oldest: test-deps pinned-binaries oldest-kubernetes oldest-capi
 	$(call e2e,-run '^TestSmoke_')
 	$(show_totals)
 
-test-e2e-core: test-deps pinned-binaries ## Run the core end-to-end scenarios
+# test-e2e-core: Run the core end-to-end scenarios.
+test-e2e-core: test-deps pinned-binaries
 	$(call e2e,-short)
 	$(show_totals)
 
@@ -137,8 +146,9 @@ test-e2e: deps test-binaries pod-binaries ## Run all end-to-end tests (K3S_BINAR
 test-release: deps test-binaries release-test-inputs ## Release the operator into a local registry, and run the commands of the quick start with it
 	$(GO_TEST_E2E) -count=1 -timeout 30m $(GO_TEST_FLAGS) ./test/quickstart
 
+# test-fleet: Check that idle clusters cause no writes, lasting connections or key generation.
 .PHONY: test-fleet
-test-fleet: deps test-binaries ## Check that idle clusters cause no writes, lasting connections or key generation
+test-fleet: deps test-binaries
 	$(call e2e,-tags $(FLEET_TAGS) -run '^TestFleet_')
 	@$(call depending_on,$(ENVIRONMENT_INPUTS)) go -C test/fleet test -vet=off -tags e2e -timeout 30m $(GO_TEST_FLAGS) ./...
 

@@ -26,7 +26,8 @@ test: ## Run the unit and envtest suites, 100 simulated clusters and the smoke t
 	+$(call stages,$(TEST_STAGES))
 	@echo 'Left out: lint and generated files (make verify), $(if $(CAPK3S_REPRESENTATIVE),the exhaustive tests (EXTENDED=1) )and the slower suites (.ci/run, make test-all).'
 
-test-extended: ## Run what .ci/run adds: releases, docs and manifests, the full simulation, integration, core end-to-end scenarios
+# test-extended: Run what .ci/run adds: releases, docs and manifests, the full simulation, integration, core end-to-end scenarios.
+test-extended:
 	+$(call stages,$(EXTENDED_STAGES))
 
 test-all: ## Run every check and suite, including Velero, conformance, fleet, release and, as root, Docker

@@ -9,8 +9,9 @@ PODS_DIR := $(CAPK3S_CACHE)/pods
 KUBELET_STAMP := $(TEST_STAMPS)/kubelet-$(KUBERNETES_VERSION)-$(firstword $(shell cksum $(BINARIES)/kubernetes/kubelet/main.go))
 CONTAINER_RUNTIME := $(PODS_DIR)/runtime
 
+# pod-binaries: Build the kubelet and unpack containerd and runc, for the tests that run real pods.
 .PHONY: pod-binaries
-pod-binaries: $(KUBELET_STAMP) $(CONTAINER_RUNTIME) ## Build the kubelet and unpack containerd and runc, for the tests that run real pods
+pod-binaries: $(KUBELET_STAMP) $(CONTAINER_RUNTIME)
 
 $(KUBELET_STAMP):
 	@mkdir -p $(PODS_DIR) && cd $(BINARIES)/kubernetes && $(CURDIR)/$(BINARIES)/build.sh 'the kubelet' $(PODS_DIR)/ \

@@ -54,13 +54,15 @@ func TestReleaseFiles_IncludeThoseOfEachRelease(t *testing.T) {
 func TestMake_KeepsTheTargetsAndVariablesOfEachRelease(t *testing.T) {
 	t.Parallel()
 	makefiles := []string{"Makefile", "hack/make/*.mk", "test/binaries/*.mk"}
-	const helpLine = `(?m)^([a-z][a-z0-9-]*):.*## `
+	// A target of a release's help must still exist, but the help may omit it.
+	const rule = `(?m)^([a-z][a-z0-9-]*):`
+	const helpLine = rule + `.*## `
 	current := readAll(t, root, makefiles...)
 	forEachRelease(t, func(t *testing.T, release releases.Release) {
 		released := readAll(t, sourceOf(t, release), makefiles...)
 		require.Contains(t, matches(helpLine, released), "release")
 		var f findings
-		for _, target := range without(matches(helpLine, released), matches(helpLine, current)) {
+		for _, target := range without(matches(helpLine, released), matches(rule, current)) {
 			f.add("make "+target, "removed")
 		}
 		// A variable is for users if it has an overridable default, or if "make help" names it.
