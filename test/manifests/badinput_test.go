@@ -178,7 +178,7 @@ var badInputs = []badInput{
 		input{spec: `files: [{path: /f, content: a, owner: root root}]`},
 	}}},
 	{"an unknown owner", []mistake{{
-		machineLog, "can't be given to nobody-of-that-name",
+		machineLog, "cannot change the owner of /root/a to nobody-of-that-name",
 		input{spec: `files: [{path: /root/a, content: a, owner: nobody-of-that-name}]`},
 	}}},
 	{"`install.caFile` without curl or GNU wget", []mistake{{

@@ -56,14 +56,14 @@ trap boot_end EXIT
 
 # boot_own PATH OWNER MODE sets a file's owner and mode. OWNER and MODE may be empty.
 boot_own() {
-	[ -z "$2" ] || chown -- "$2" "$1" || boot_fail "the file $1 can't be given to $2"
-	[ -z "$3" ] || chmod -- "$3" "$1" || boot_fail "the file $1 can't have the mode $3"
+	[ -z "$2" ] || chown -- "$2" "$1" || boot_fail "cannot change the owner of $1 to $2"
+	[ -z "$3" ] || chmod -- "$3" "$1" || boot_fail "cannot change the mode of $1 to $3"
 }
 
 # boot_append PATH SOURCE appends to a file and keeps its owner and mode. SOURCE is removed, so a reboot cannot append it twice.
 boot_append() {
 	[ -e "$2" ] || return 0
-	mkdir -p "${1%/*}/" && cat "$2" >>"$1" && rm "$2" || boot_fail "nothing can be added to the file $1"
+	mkdir -p "${1%/*}/" && cat "$2" >>"$1" && rm "$2" || boot_fail "cannot append to $1"
 }
 
 # cloud-init renders missing instance data as a marker. The search ignores case, because a Jinja filter may change it.
@@ -121,7 +121,7 @@ boot_download() {
 boot_fetch() {
 	[ -z "$boot_script" ] || return 0
 	boot_download >"$boot_dir/install.sh" && [ -s "$boot_dir/install.sh" ] || {
-		boot_say "the install script at $boot_script_url can't be downloaded" >&2
+		boot_say "cannot download the install script from $boot_script_url" >&2
 		return 1
 	}
 }
@@ -147,10 +147,10 @@ boot_install() {
 # An air-gapped installation downloads nothing, so the installed K3s may have the wrong version.
 boot_check_version() {
 	[ "${INSTALL_K3S_SKIP_DOWNLOAD:-}" = true ] || return 0
-	boot_found=$(boot_k3s --version) || boot_fail "there is no k3s on this machine that can be run"
+	boot_found=$(boot_k3s --version) || boot_fail "the k3s binary is missing or cannot run"
 	case "$boot_found " in
 	*"k3s version $boot_version "*) ;;
-	*) boot_fail "the k3s on this machine isn't $boot_version:" "it says $boot_found" ;;
+	*) boot_fail "the k3s binary is not $boot_version:" "it reports $boot_found" ;;
 	esac
 }
 
@@ -227,20 +227,20 @@ boot_prepare() {
 	[ ! -e "$boot_dir/check.sh" ] || sh "$boot_dir/check.sh" || boot_fail "the host is unfit"
 
 	if [ -e /etc/sysctl.d/90-k3s-cis.conf ]; then
-		sysctl -p /etc/sysctl.d/90-k3s-cis.conf || boot_fail "the kernel doesn't take /etc/sysctl.d/90-k3s-cis.conf"
+		sysctl -p /etc/sysctl.d/90-k3s-cis.conf || boot_fail "cannot apply the kernel settings in /etc/sysctl.d/90-k3s-cis.conf"
 		[ "$boot_role" = agent ] || mkdir -p -m 700 "$boot_data/server/logs"
 	fi
 
 	# BusyBox wget ignores WGETRC, so it cannot use the CA file.
 	[ -z "$boot_ca_file" ] || [ "${INSTALL_K3S_SKIP_DOWNLOAD:-}" = true ] || command -v curl >/dev/null ||
-		wget --version 2>&1 | grep -q '^GNU Wget ' || boot_fail "install.caFile needs curl, which this machine doesn't have: install it"
+		wget --version 2>&1 | grep -q '^GNU Wget ' || boot_fail "install.caFile needs curl, which is not installed"
 
 	# This step must precede the installation, after which K3s starts at every boot.
 	boot_check_version
 	boot_try=1
 	until boot_install; do
-		[ "$boot_try" -lt "$boot_tries" ] || boot_fail "K3s $boot_version couldn't be installed in $boot_try attempts"
-		boot_say "attempt $boot_try of $boot_tries to install K3s $boot_version failed; the next one is in 15 s" >&2
+		[ "$boot_try" -lt "$boot_tries" ] || boot_fail "K3s $boot_version could not be installed in $boot_try attempts"
+		boot_say "attempt $boot_try of $boot_tries to install K3s $boot_version failed; retrying in 15 s" >&2
 		boot_try=$((boot_try + 1))
 		sleep 15
 	done
@@ -256,18 +256,18 @@ if [ ! -e "$boot_dir/started" ]; then
 	sync
 	: >"$boot_dir/started"
 fi
-boot_start || boot_fail "$boot_service couldn't be started"
+boot_start || boot_fail "$boot_service could not be started"
 boot_try=0
 until boot_is_up; do
 	[ ! -e "$boot_dir/join.sh" ] || sh "$boot_dir/join.sh" $boot_try
 	[ "$boot_try" -lt 300 ] || {
 		boot_show_log >&2
-		[ "$boot_role" = agent ] || boot_fail "$boot_service didn't come up within 15 minutes; it goes on trying"
+		[ "$boot_role" = agent ] || boot_fail "$boot_service is not ready after 15 minutes; the service keeps retrying"
 		# A worker keeps waiting. It may only be unable to reach the cluster, and would later join without running postK3sCommands.
-		boot_alert "$boot_service didn't come up within 15 minutes"
+		boot_alert "$boot_service is not ready after 15 minutes"
 		boot_try=0
 	}
-	[ $((boot_try % 20)) -ne 0 ] || boot_say "waiting for $boot_service to come up"
+	[ $((boot_try % 20)) -ne 0 ] || boot_say "waiting for $boot_service to become ready"
 	boot_try=$((boot_try + 1))
 	sleep 3
 done
@@ -278,12 +278,12 @@ rm -f "$boot_dir/restore.sh" "$boot_dir/unlock.sh" /etc/rancher/k3s/config.yaml.
 # The first server now switches to joining. Otherwise it would initialize a second cluster if its disk were empty.
 if [ -e "$boot_dir/90-join.yaml" ]; then
 	mkdir -p /etc/rancher/k3s/config.yaml.d && cp "$boot_dir/90-join.yaml" /etc/rancher/k3s/config.yaml.d/ ||
-		boot_fail "/etc/rancher/k3s/config.yaml.d/90-join.yaml couldn't be written"
+		boot_fail "/etc/rancher/k3s/config.yaml.d/90-join.yaml could not be written"
 fi
 
 boot_commands postK3sCommands
 
-mkdir -p "${boot_sentinel%/*}" && echo success >"$boot_sentinel" || boot_fail "$boot_sentinel couldn't be written"
+mkdir -p "${boot_sentinel%/*}" && echo success >"$boot_sentinel" || boot_fail "$boot_sentinel could not be written"
 # The KubeVirt provider also checks the sentinel file after a reboot. A machine cloned from this one must not get the file.
 boot_instance=/var/lib/cloud/data/instance-id
 if [ -e "$boot_again" ]; then

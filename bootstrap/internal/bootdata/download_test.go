@@ -93,11 +93,11 @@ func TestScript_DownloadsByTLSAndThroughAProxy(t *testing.T) {
 		},
 		"CA that nobody knows": {
 			install: bootstrapv1.InstallSpec{ScriptURL: "https://127.0.0.1/k3s/install.sh"},
-			fails:   "the install script at https://127.0.0.1/k3s/install.sh can't be downloaded",
+			fails:   "cannot download the install script from https://127.0.0.1/k3s/install.sh",
 		},
 		"page that isn't there": {
 			install: bootstrapv1.InstallSpec{ScriptURL: "https://127.0.0.1/install.sh", CAFile: "/etc/ssl/private-ca.pem"},
-			fails:   "the install script at https://127.0.0.1/install.sh can't be downloaded",
+			fails:   "cannot download the install script from https://127.0.0.1/install.sh",
 		},
 		"proxy": {
 			install: bootstrapv1.InstallSpec{ScriptURL: "https://" + mirrorHost + "/k3s/install.sh", CAFile: "/etc/ssl/private-ca.pem"},

@@ -18,5 +18,5 @@ boot_cluster_runs() {
 # machine may boot before the other servers.
 if [ ! -e "$boot_data/server/db/etcd/name" ] && { [ -e "$boot_dir/refused" ] || boot_cluster_runs; }; then
 	: >"$boot_dir/refused"
-	boot_fail "the cluster runs already, and this machine would begin another one with its keys: delete the Machine"
+	boot_fail "the cluster is already running, and this machine would initialize a second one with its keys: delete the Machine"
 fi

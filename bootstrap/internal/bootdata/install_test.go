@@ -151,17 +151,17 @@ func TestScript_RefusesToInstallAnythingElse(t *testing.T) {
 		"another script": {
 			bootstrapv1.InstallSpec{ScriptSHA256: checksum("other")},
 			func(*computer.Computer) {},
-			[]string{"has the checksum " + checksum(scriptOfTest) + ", not " + checksum("other"), "couldn't be installed in 10 attempts"},
+			[]string{"has the checksum " + checksum(scriptOfTest) + ", not " + checksum("other"), "could not be installed in 10 attempts"},
 			10,
 		},
 		"no script": {
 			airGapped, func(c *computer.Computer) { c.Command("k3s", "echo 'k3s version v1.36.3+k3s1 (abc)'") },
-			[]string{"there is no install script at /opt/install.sh", "couldn't be installed in 1 attempts"},
+			[]string{"there is no install script at /opt/install.sh", "could not be installed in 1 attempts"},
 			0,
 		},
 		"no binary": {
 			airGapped, func(c *computer.Computer) { c.Write("/opt/install.sh", scriptOfTest, 0o600) },
-			[]string{"there is no k3s on this machine that can be run"},
+			[]string{"the k3s binary is missing or cannot run"},
 			0,
 		},
 		"another version": {
@@ -169,7 +169,7 @@ func TestScript_RefusesToInstallAnythingElse(t *testing.T) {
 				c.Write("/opt/install.sh", scriptOfTest, 0o600)
 				c.Command("k3s", `echo "k3s version v1.36.3+k3s10 (abc)"`)
 			},
-			[]string{"the k3s on this machine isn't v1.36.3+k3s1: it says k3s version v1.36.3+k3s10"},
+			[]string{"the k3s binary is not v1.36.3+k3s1: it reports k3s version v1.36.3+k3s10"},
 			0,
 		},
 	}

@@ -19,23 +19,23 @@ func TestScript_FailureIsVisible(t *testing.T) {
 	}{
 		"network": {
 			func(c *computer.Computer, _ *Machine) { c.Command("curl", "echo try >>/root/tries; exit 6") },
-			"FAILED: K3s v1.36.3+k3s1 couldn't be installed in 10 attempts", 10,
+			"FAILED: K3s v1.36.3+k3s1 could not be installed in 10 attempts", 10,
 		},
 		"empty install script": {
 			func(c *computer.Computer, _ *Machine) { c.Command("curl", "echo try >>/root/tries") },
-			"FAILED: K3s v1.36.3+k3s1 couldn't be installed in 10 attempts", 10,
+			"FAILED: K3s v1.36.3+k3s1 could not be installed in 10 attempts", 10,
 		},
 		"no such version": {
 			func(c *computer.Computer, _ *Machine) { c.Command("curl", "echo try >>/root/tries; echo exit 1") },
-			"FAILED: K3s v1.36.3+k3s1 couldn't be installed in 10 attempts", 10,
+			"FAILED: K3s v1.36.3+k3s1 could not be installed in 10 attempts", 10,
 		},
 		"unit can't be started": {
 			func(c *computer.Computer, _ *Machine) { c.Command("systemctl", `test "$1" != start`) },
-			"FAILED: k3s couldn't be started", 0,
+			"FAILED: k3s could not be started", 0,
 		},
 		"K3s never comes up": {
 			func(c *computer.Computer, _ *Machine) { c.Command("systemctl", `test "$1" != is-active`) },
-			"the log of k3s\nk3s-bootstrap: FAILED: k3s didn't come up within 15 minutes", 0,
+			"the log of k3s\nk3s-bootstrap: FAILED: k3s is not ready after 15 minutes", 0,
 		},
 		"command before": {
 			func(_ *computer.Computer, m *Machine) {
@@ -52,7 +52,7 @@ func TestScript_FailureIsVisible(t *testing.T) {
 				m.Files = []File{{Path: "/root/f", Owner: "nobody-of-that-name"}}
 				m.PreCommands = []string{"touch /root/reached"}
 			},
-			"FAILED: the file /root/f can't be given to nobody-of-that-name", 0,
+			"FAILED: cannot change the owner of /root/f to nobody-of-that-name", 0,
 		},
 		"setting with instance data that the machine lacks": {
 			func(_ *computer.Computer, m *Machine) {
@@ -220,14 +220,14 @@ func TestScript_BeginsNoSecondCluster(t *testing.T) {
 esac`)
 		log, err := bootstrap(t, c, m)
 		require.Error(t, err)
-		require.Contains(t, log, "FAILED: the cluster runs already")
+		require.Contains(t, log, "FAILED: the cluster is already running")
 		require.False(t, c.Exists("/root/installed"))
 
 		c.Write("/root/pings", "", 0o600)
 		c.Write(dataDir+"/server/db/lost+found/file", "", 0o600)
 		log, err = bootstrap(t, c, m)
 		require.Error(t, err, "after a reboot, before the others are up again")
-		require.Contains(t, log, "FAILED: the cluster runs already")
+		require.Contains(t, log, "FAILED: the cluster is already running")
 
 		c.Write(dataDir+"/server/db/etcd/name", "", 0o600)
 		log, err = bootstrap(t, c, m)
@@ -243,7 +243,7 @@ func TestScript_WaitsForAWorkerUntilItJoins(t *testing.T) {
 	c.Command("systemctl", `test "$1" != is-active || { echo >>/root/asked; test $(wc -l </root/asked) -gt 400; }`)
 	log, err := bootstrap(t, c, m)
 	require.NoError(t, err, log)
-	require.Contains(t, log, "k3s-agent didn't come up within 15 minutes")
+	require.Contains(t, log, "k3s-agent is not ready after 15 minutes")
 	c.Read("/root/reached")
 }
 
@@ -281,7 +281,7 @@ func TestScript_BoundsEachAttempt(t *testing.T) {
 			tt.prepare(c)
 			log, err := bootstrap(t, c, testMachine(Worker))
 			require.Error(t, err)
-			require.Contains(t, log, "FAILED: K3s v1.36.3+k3s1 couldn't be installed in 10 attempts")
+			require.Contains(t, log, "FAILED: K3s v1.36.3+k3s1 could not be installed in 10 attempts")
 			require.Equal(t, strings.Repeat(tt.limit, 10), c.Read("/root/limits"))
 		})
 	}

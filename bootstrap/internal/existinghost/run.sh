@@ -43,8 +43,8 @@ bypass_proxy() {
 
 # failed_step prints the start of a known failure. The rest of the log may have secrets that a command has printed.
 failed_step() {
-	steps="(pre|post)K3sCommands/[0-9]{3} ended with status [0-9]{1,3}|K3s v[0-9.+rcks-]{1,20} couldn't be installed|k3s(-agent)? (didn't come up|couldn't be started)"
-	sed -En "s#^k3s-bootstrap: FAILED: ($steps|the cluster runs already).*#: \\1#p" "$state/bootstrap.log" | tail -n 1
+	steps="(pre|post)K3sCommands/[0-9]{3} ended with status [0-9]{1,3}|K3s v[0-9.+rcks-]{1,20} could not be installed|k3s(-agent)? (is not ready|could not be started)"
+	sed -En "s#^k3s-bootstrap: FAILED: ($steps|the cluster is already running).*#: \\1#p" "$state/bootstrap.log" | tail -n 1
 }
 
 # bootstrap COMMAND... runs the bootstrap script, which resumes an earlier attempt.
