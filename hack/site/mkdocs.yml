@@ -34,6 +34,12 @@ markdown_extensions:
 
 nav:
 - Home: README.md
+- Start:
+  - Quick start: quick-start.md
+  - Installation: installation.md
+  - Operator upgrades: operator-upgrades.md
+  - Architecture: architecture.md
+  - Coming from cluster-api-k3s: coming-from-cluster-api-k3s.md
 - Recover:
   - Disaster recovery: disaster-recovery.md
   - Troubleshooting: troubleshooting.md
@@ -42,12 +48,6 @@ nav:
   - Snapshots: snapshots.md
   - Backup: backup.md
   - Leaked credentials: leaked-credentials.md
-- Start:
-  - Quick start: quick-start.md
-  - Installation: installation.md
-  - Operator upgrades: operator-upgrades.md
-  - Architecture: architecture.md
-  - Coming from cluster-api-k3s: coming-from-cluster-api-k3s.md
 - Configure:
   - Templates: templates.md
   - Existing hosts: ssh.md
