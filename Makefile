@@ -24,7 +24,7 @@ BIN := $(CAPK3S_CACHE)/bin
 include hack/make/tools.mk test/binaries/binaries.mk
 include $(filter-out hack/make/tools.mk,$(sort $(wildcard hack/make/*.mk)))
 
-# The help lists the targets that have a "## " comment. Those that only a tier or a workflow calls have none.
+# The help lists the targets that have a "## " comment. Those that only a tier calls have none.
 # A line "##@ GROUP" assigns the following targets of its file to one of these groups.
 HELP_GROUPS := Try it,Check a change,Generate and lint,Build,Run one suite,Measure,Release,Install test dependencies
 

@@ -18,17 +18,15 @@ release: ## Build the files of a release (VERSION=, IMAGE=, RELEASE_DIR=)
 release-check:
 	hack/release/notes.sh $(VERSION) >/dev/null
 
-# release-image: Push and sign the release image, and attest its SBOM and provenance with cosign (VERSION=, IMAGE=).
 .PHONY: release-image
-release-image: release-check release
+release-image: release-check release ## Push and sign the release image, and attest its SBOM and provenance with cosign (VERSION=, IMAGE=)
 	image=$$($(MAKE) image-push TAG=$(VERSION)) && \
 		cosign sign --yes $$image && \
 		cosign attest --yes --type cyclonedx --predicate $(RELEASE_DIR)/sbom.cdx.json $$image && \
 		hack/release/provenance.sh $(VERSION) | cosign attest --yes --type slsaprovenance1 --predicate - $$image
 
-# release-publish: Publish the release files and notes on GitHub (VERSION=, IMAGE=).
 .PHONY: release-publish
-release-publish: release-check release
+release-publish: release-check release ## Publish the release files and notes on GitHub (VERSION=, IMAGE=)
 	notes=$$(hack/release/notes.sh $(VERSION)) && \
 		gh release create $(VERSION) --verify-tag --title $(VERSION) --notes "$$notes" \
 			$(if $(findstring -,$(VERSION)),--prerelease) $(RELEASE_DIR)/*

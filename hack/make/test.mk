@@ -88,8 +88,7 @@ test-repository: test-deps pinned-binaries
 	@$(call depending_on,$(THIRD_PARTY_BINARIES) config) go run ./test/envtest/cmd/share $(GO_TEST) $(REPOSITORY_PACKAGES)
 	$(show_totals)
 
-# test-product: Run the unit and envtest suites of the product, with 100 simulated clusters.
-test-product: test-deps demo-binaries
+test-product: test-deps demo-binaries ## Run the unit and envtest suites of the product, with 100 simulated clusters
 	@$(call depending_on,$(THIRD_PARTY_BINARIES) config) go run ./test/envtest/cmd/share $(GO_TEST) $(PRODUCT_PACKAGES)
 	$(show_totals)
 
@@ -123,11 +122,10 @@ test-smoke: test-deps demo-binaries
 	$(show_totals)
 
 # Only the management cluster runs the oldest Kubernetes. The workload cluster keeps the newer version.
-# test-smoke-oldest: Run the smoke test with the oldest supported Kubernetes and Cluster API.
 test-smoke-oldest: export CAPK3S_MANAGEMENT_KUBERNETES := $(OLDEST_KUBERNETES_DIR)
 test-smoke-oldest: export CAPK3S_MANAGEMENT_CAPI := $(OLDEST_CAPI_DIR)
 test-smoke-oldest: ENVIRONMENT_INPUTS += $(OLDEST_KUBERNETES_DIR) $(OLDEST_CAPI_DIR)
-test-smoke-oldest: test-deps pinned-binaries oldest-kubernetes oldest-capi
+test-smoke-oldest: test-deps pinned-binaries oldest-kubernetes oldest-capi ## Run the smoke test with the oldest supported Kubernetes and Cluster API
 	$(call e2e,-run '^TestSmoke_')
 	$(show_totals)
 
@@ -146,9 +144,8 @@ test-e2e: deps test-binaries pod-binaries ## Run all end-to-end tests (K3S_BINAR
 test-release: deps test-binaries release-test-inputs ## Release the operator into a local registry, and run the commands of the quick start with it
 	$(GO_TEST_E2E) -count=1 -timeout 30m $(GO_TEST_FLAGS) ./test/quickstart
 
-# test-fleet: Check that idle clusters cause no writes, lasting connections or key generation.
 .PHONY: test-fleet
-test-fleet: deps test-binaries
+test-fleet: deps test-binaries ## Check that idle clusters cause no writes, lasting connections or key generation
 	$(call e2e,-tags $(FLEET_TAGS) -run '^TestFleet_')
 	@$(call depending_on,$(ENVIRONMENT_INPUTS)) go -C test/fleet test -vet=off -tags e2e -timeout 30m $(GO_TEST_FLAGS) ./...
 

@@ -150,8 +150,7 @@ include $(BINARIES)/conda.mk $(BINARIES)/oldest.mk $(BINARIES)/pods.mk
 deps: ## Check for the system binaries that all suites need; as root, install them with apt
 	@$(BINARIES)/deps.sh all
 
-# test-deps: Check for the system binaries that "make test" and .ci/run need; as root, install them with apt.
-test-deps:
+test-deps: ## Check for the system binaries that "make test" and .ci/run need; as root, install them with apt
 	@$(BINARIES)/deps.sh test
 
 demo-deps:
