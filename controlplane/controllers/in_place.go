@@ -103,9 +103,9 @@ func (p *plan) planNextUpdate(s *scope) {
 		retries := !retryAt.IsZero()
 		requested := s.ControlPlane.Annotations[controlplanev1.RetryInPlaceUpdateAnnotation] == "true"
 		specChanged := strategy.Type != controlplanev1.InPlace || last.Target != inplace.Digest(&s.ControlPlane.Spec)
-		nothingToRetry := retries && !s.isOutdated(s.Machines[last.Machine])
+		nothingToRetry := func() bool { return retries && !s.isOutdated(s.Machines[last.Machine]) }
 		switch {
-		case requested || specChanged || nothingToRetry:
+		case requested || specChanged || nothingToRetry():
 			p.update.Record = &inplace.Record{}
 			last = inplace.Record{}
 		case !retries || s.now.Before(retryAt):
