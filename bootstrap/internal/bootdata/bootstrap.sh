@@ -233,7 +233,7 @@ boot_prepare() {
 
 	# BusyBox wget ignores WGETRC, so it cannot use the CA file.
 	[ -z "$boot_ca_file" ] || [ "${INSTALL_K3S_SKIP_DOWNLOAD:-}" = true ] || command -v curl >/dev/null ||
-		wget --version 2>&1 | grep -q '^GNU Wget ' || boot_fail "install.caFile needs curl, which is not installed"
+		wget --version 2>&1 | grep -q '^GNU Wget ' || boot_fail "install.caFile needs curl. Install it in the image or in preK3sCommands"
 
 	# This step must precede the installation, after which K3s starts at every boot.
 	boot_check_version
