@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -70,6 +71,11 @@ func (c *siteCluster) requireRestoreKeepsSurvivor() {
 	c.awaitMessage(controlplanev1.RestoredCondition, "does not start while K3s is running on the previous")
 	assert.Subset(c.t, c.serverNames(), previous)
 	c.runOn("host-5", "test ! -e /run/k3s-restore.log")
+
+	cancel := readSection(c.t, "restore.md", "Cancel a restore")
+	c.runAsUser(cancel.sh[0] + "while [ -n \"$(" + strings.TrimSpace(cancel.sh[1]) + ")\" ]; do sleep 2; done")
+	assert.ElementsMatch(c.t, previous, c.serverNames())
+	c.runOn("host-3", "systemctl is-active k3s")
 
 	c.requestRestore("/srv/snapshot", true)
 	c.awaitRestored()
