@@ -35,6 +35,7 @@ markdown_extensions:
 nav:
 - Home: README.md
 - Start:
+  - From three hosts to a cluster: first-cluster.md
   - Quick start: quick-start.md
   - Installation: installation.md
   - Operator upgrades: operator-upgrades.md

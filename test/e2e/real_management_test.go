@@ -113,7 +113,8 @@ func (s *dockerSuite) deployToK3s(t *testing.T) *siteCluster {
 	at, err := s.engine.Attach("temporary", []byte(kubeconfig))
 	require.NoError(t, err)
 	c.manageAt(at)
-	c.user.Run(t, "make deploy INFRASTRUCTURE=k3s; cp out/bin/* .\n"+files)
+	deploy := strings.Replace(readSection(t, "ssh.md", "Install the provider").sh[0], "registry.example.com/capk3s", "$IMAGE", 1)
+	c.user.Run(t, deploy+"cp out/bin/* .\n"+files)
 	listenTo(t, at)
 	return c
 }

@@ -58,7 +58,8 @@ func (s *dockerSuite) startSite(t *testing.T, hosts int) (site *environment.Site
 func installInfrastructure(t *testing.T, user *quickstart.User) {
 	t.Helper()
 	if user.At.Infrastructure == nil {
-		user.Run(t, readSection(t, "ssh.md", "Install the provider").sh[0])
+		user.Run(t, readSection(t, "ssh.md", "Install from a release").sh[0])
+		user.DownloadTemplates(t, "cluster-template-existing-hosts.yaml", "clusterclass-k3s-existing-hosts.yaml")
 		require.NoError(t, user.At.StartInfrastructure(context.WithoutCancel(t.Context())))
 	}
 }
@@ -98,10 +99,11 @@ func kustomizePatch(kind, patch string) string {
 	return fmt.Sprintf("- {target: {kind: %s}, patch: %q}\n", kind, "kind: Any\nmetadata: {name: any}\n"+patch)
 }
 
-// awaitAvailable runs the manual's command that waits for the Cluster.
+// awaitAvailable runs the manual's commands that wait for the Cluster and list its Nodes.
 func (c *siteCluster) awaitAvailable() {
 	c.t.Helper()
-	c.runAsUser(readSection(c.t, "ssh.md", "Create the cluster").sh[2])
+	doc := readSection(c.t, "ssh.md", "Create the cluster")
+	c.runAsUser(doc.sh[2] + doc.sh[3])
 }
 
 // inventory lists the files, the additional addresses and the containers of a host. It omits sockets, and the files of systemd and logins.

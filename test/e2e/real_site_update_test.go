@@ -87,7 +87,7 @@ func (s *dockerSuite) testOneHostSite(t *testing.T) {
 	c.version = s.previous
 	c.addHosts("servers", 1)
 	doc := readSection(t, "ssh.md", "Share a ClusterClass")
-	c.runAsUser(doc.sh[0], "https://github.com/capk3s/capk3s/releases/latest/download", quickstart.Downloads)
+	c.runAsUser(doc.sh[0])
 	class := getNamed(c.cluster, "k3s-existing-hosts", &clusterv1.ClusterClass{})
 	patches := len(class.Spec.Patches)
 	setAudit := func(operation, resource string, flags ...string) {

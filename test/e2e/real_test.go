@@ -40,6 +40,7 @@ func TestReal(t *testing.T) {
 	t.Run("site-one", s.testOneHostSite)
 	t.Run("site-three", s.testThreeHostSite)
 	t.Run("site-repair", s.testSiteRepair)
+	t.Run("first-cluster", s.testFirstCluster)
 	t.Run("up-one", s.testUpOnOneHost)
 	t.Run("up-three", s.testUpOnThreeHosts)
 	t.Run("k0smotron", s.testK0smotron)

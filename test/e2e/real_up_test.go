@@ -30,7 +30,7 @@ func (s *dockerSuite) prepareUp(t *testing.T, hosts int) *upCluster {
 	site, files := s.startSite(t, hosts)
 	require.NoError(t, site.AddRoute(t.Context()))
 	user := s.release.NewUserWithClone(t, environment.HostedVariable+"=false", "KUBE_VIP_IMAGE="+environment.VirtualIPImage,
-		"HOME=$PWD", "XDG_CONFIG_HOME=$PWD/.config", "SSH_AUTH_SOCK=$PWD/agent", "PATH=$PWD/out/bin:$PATH")
+		"HOME=$PWD", "XDG_CONFIG_HOME=$PWD/.config", "SSH_AUTH_SOCK=$PWD/agent", "PATH=$PWD/out/bin:$PATH", "PLATFORMS=linux/"+runtime.GOARCH)
 	// The shell's kubeconfig selects a different cluster, which the command must not use.
 	user.At = s.user.At
 	c := &upCluster{siteCluster: &siteCluster{site: site, dockerCluster: &dockerCluster{engine: s.engine, user: user, cluster: &cluster{
@@ -48,14 +48,17 @@ func (s *dockerSuite) prepareUp(t *testing.T, hosts int) *upCluster {
 	c.authorizedKeys = c.runOn("host-1", "cat /home/admin/.ssh/authorized_keys")
 	c.run(files + "mkdir .ssh; mv known_hosts .ssh; chmod 600 id_ed25519\n" + saveAs(".ssh/config", config) + `echo a long passphrase of the test >passphrase
 ssh-agent -a agent >agent.sh </dev/null; ssh-add id_ed25519; rm id_ed25519
-make up PLATFORMS=linux/` + runtime.GOARCH)
+make up`)
 	return c
 }
 
-// run runs commands in the clone, with the passphrase for each "up" and "down".
+// withPassphrase passes the passphrase to each "up" and "down", which would prompt for it.
+var withPassphrase = strings.NewReplacer(" up lab", " up lab --passphrase-file=passphrase", " down lab", " down lab --passphrase-file=passphrase").Replace
+
+// run runs commands in the clone, with the passphrase.
 func (c *upCluster) run(commands string) string {
 	c.t.Helper()
-	output := c.user.Run(c.t.(*testing.T), strings.NewReplacer(" up lab ", " up lab --passphrase-file=passphrase ", " down lab", " down lab --passphrase-file=passphrase").Replace(commands))
+	output := c.user.Run(c.t.(*testing.T), withPassphrase(commands))
 	if strings.Contains(commands, "clusterctl k3s") {
 		c.t.Logf("%s\n%s", commands, output)
 	}
@@ -196,7 +199,7 @@ kubectl wait deployments --all-namespaces --selector=cluster.x-k8s.io/provider -
 	c.scenario(t, "a newer build", func() {
 		const images = "kubectl get deployments --all-namespaces --output=jsonpath={..image}"
 		before := c.run(images)
-		c.run("echo 'func init() { _ = os.Getenv(\"NEWER\") }' >>main.go; make up PLATFORMS=linux/" + runtime.GOARCH)
+		c.run("echo 'func init() { _ = os.Getenv(\"NEWER\") }' >>main.go; make up")
 		assert.Contains(c.t, c.run(up+" --workers pi2"), "Upgrading the K3s providers")
 		assert.NotEqual(c.t, before, c.run(images))
 	})

@@ -32,7 +32,15 @@ func (u *User) Install(t *testing.T, start func(InstallFunc)) {
 	for _, plugin := range []string{"clusterctl-k3s", "clusterctl-rollout"} {
 		u.Run(t, "curl -fsSL "+Downloads+"/"+plugin+"-linux-"+runtime.GOARCH+".tar.gz | tar -xz")
 	}
-	u.Run(t, "curl -fsSLO --create-dirs --output-dir config/templates "+Downloads+"/cluster-template-docker.yaml")
+	u.DownloadTemplates(t, "cluster-template-docker.yaml")
+}
+
+// DownloadTemplates saves files of the release where a checkout has them.
+func (u *User) DownloadTemplates(t *testing.T, names ...string) {
+	t.Helper()
+	for _, name := range names {
+		u.Run(t, "curl -fsSLO --create-dirs --output-dir config/templates "+Downloads+"/"+name)
+	}
 }
 
 // installWith configures clusterctl, runs a step that installs the providers, and returns its output.

@@ -14,7 +14,7 @@ import (
 	"github.com/capk3s/capk3s/hack/checkout"
 )
 
-// Step is a block of commands in the quick start.
+// Step is a block of commands in a guide.
 type Step struct {
 	// Commands are the text of the block.
 	Commands string
@@ -23,7 +23,7 @@ type Step struct {
 }
 
 var (
-	fence = regexp.MustCompile("(?s)```(\\w+)\n(.*?)```")
+	fence = regexp.MustCompile("(?s)```([\\w-]+)\n(.*?)```")
 
 	// looks finds blocks that change nothing. What they print is waited for.
 	looks = regexp.MustCompile(`^(kubectl (--kubeconfig \S+ )?get|clusterctl (get|describe|k3s status)) `)
@@ -35,6 +35,14 @@ func Steps(t *testing.T) []Step {
 	steps := stepsOf(t, "quick-start.md")
 	require.Contains(t, steps[0].Commands, "make deploy")
 	return steps
+}
+
+// FirstClusterSteps returns the command blocks of docs/first-cluster.md, and its SSH configuration.
+func FirstClusterSteps(t *testing.T) (steps []Step, sshConfig string) {
+	t.Helper()
+	first := blocksOf(t, "first-cluster.md")[0]
+	require.Equal(t, "ssh-config", first[1])
+	return stepsOf(t, "first-cluster.md"), first[2]
 }
 
 func stepsOf(t *testing.T, page string) []Step {
