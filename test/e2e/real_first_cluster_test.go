@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -23,7 +24,7 @@ func (s *dockerSuite) testFirstCluster(t *testing.T) {
 			// The test's hosts can have cgroup v1, and cannot pull the images of the add-ons.
 			up := strings.TrimSpace(step.Commands)
 			c.writeManifest(up, "", "")
-			step.Commands = strings.Replace(up, "--version "+s.previous, "--filename lab.yaml", 1)
+			step.Commands = regexp.MustCompile(` --(endpoint|version) \S+`).ReplaceAllString(up, "") + " --filename lab.yaml"
 		}
 		step.Commands = withPassphrase(step.Commands)
 		c.user.Do(t, step)
