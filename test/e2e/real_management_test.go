@@ -88,10 +88,9 @@ func (s *dockerSuite) testManagement(t *testing.T) {
 		assert.Equal(c.t, []string{"kept"}, c.marks())
 	})
 	c.scenario(t, "uninstall after the move out", func() {
-		const own = " --kubeconfig=my-cluster.kubeconfig"
-		c.runAsUser("kubectl delete validatingadmissionpolicybinding k3s-self-management" + own + "\n" +
-			strings.TrimSpace(readSection(c.t, "installation.md", "Uninstall").sh[0]) + " --infrastructure k3s" + own)
-		assert.NotRegexp(c.t, "kthrees|capi-k3s", c.runAsUser("kubectl get crds,deployments --all-namespaces --output=name"+own))
+		const inItself = "export KUBECONFIG=$PWD/my-cluster.kubeconfig\n"
+		c.runAsUser(inItself + "kubectl delete validatingadmissionpolicybinding k3s-self-management\n" + readSection(c.t, "installation.md", "Uninstall").sh[0])
+		assert.NotRegexp(c.t, "kthrees|capi-k3s", c.runAsUser(inItself+"kubectl get crds,deployments --all-namespaces --output=name"))
 		c.awaitSpec(want)
 	})
 	requireNoRequestForbidden(t, s.engine)
