@@ -35,7 +35,7 @@ func TestDocs_ManifestsAreAccepted(t *testing.T) {
 	tested := 0
 	for _, page := range pages(t) {
 		for _, b := range blocksOf(t, page) {
-			assert.Containsf(t, []string{"mermaid", "sh", "text", "yaml"}, b.language, "%s: no test checks blocks in this language", b)
+			assert.Containsf(t, []string{"mermaid", "sh", "ssh-config", "text", "yaml"}, b.language, "%s: no test checks blocks in this language", b)
 			if b.language != "yaml" {
 				assert.NotContainsf(t, b.text, "apiVersion:", "%s: a manifest must be in a yaml block to be tested", b)
 				continue
