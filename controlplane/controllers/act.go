@@ -73,8 +73,10 @@ func (r *Reconciler) act(ctx context.Context, s *scope, p *plan) error {
 	if err := s.requireFreshHealth(p); err != nil {
 		return err
 	}
+	// Members are changed first, because the requests of a token rotation can take so long that a server fails after its probe.
+	errs := []error{r.changeMembers(ctx, s, p)}
 	r.rotateTokens(ctx, s, p)
-	errs := []error{r.updateInPlace(ctx, s, p)}
+	errs = append(errs, r.updateInPlace(ctx, s, p))
 	w := r.writer(s)
 	for _, machine := range p.release {
 		errs = append(errs, w.Release(ctx, machine))
@@ -83,7 +85,6 @@ func (r *Reconciler) act(ctx context.Context, s *scope, p *plan) error {
 	if p.initialize != nil {
 		errs = append(errs, r.assignInitRole(ctx, s, p))
 	}
-	errs = append(errs, r.changeMembers(ctx, s, p))
 	if p.handOver != nil {
 		s.handOverVirtualIP(ctx, p.handOver)
 	}
