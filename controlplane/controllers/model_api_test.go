@@ -100,7 +100,7 @@ func (a *modelAPI) Create(_ context.Context, object client.Object, _ ...client.C
 	return nil
 }
 
-// Apply creates a Machine, or changes its version.
+// Apply creates a Machine, or stores the result of an in-place update in it.
 func (a *modelAPI) Apply(_ context.Context, object runtime.ApplyConfiguration, _ ...client.ApplyOption) error {
 	m, machine := a.m, &clusterv1.Machine{}
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(object.(runtime.Unstructured).UnstructuredContent(), machine); err != nil {
@@ -110,7 +110,7 @@ func (a *modelAPI) Apply(_ context.Context, object runtime.ApplyConfiguration, _
 		panic("the model cannot apply a " + machine.Kind)
 	}
 	if s := m.server(machine.Name); s != nil && s.machine != nil {
-		return m.applyVersion(s, machine.Spec.Version, object.(runtime.Unstructured))
+		return m.applyUpdate(s, machine, object.(runtime.Unstructured))
 	}
 	m.checkCreation()
 	m.checkDisruption(nil)
@@ -232,7 +232,7 @@ func (d modelDeleter) Delete(_ context.Context, object client.Object, _ ...clien
 		m.checkDisruption(server)
 		m.checkDeletion(server)
 	default:
-		m.checkRolloutDeletion()
+		m.checkRolloutDeletion(server)
 		m.checkDisruption(nil)
 		m.checkSpreadAfterScaleDown(server)
 		m.checkDeletion(server)

@@ -144,6 +144,20 @@ func TestDecide_KeepsSimulatedClustersAlive(t *testing.T) {
 	}
 }
 
+// The default seeds miss these situations. A change to the model's random choices can give a seed a different history.
+func TestSimulate_SurvivesRareSituations(t *testing.T) {
+	for name, seed := range map[string]int{
+		"a new version replaces a server that never had a Node":    1056,
+		"an in-place upgrade also loads new CAs":                   1199,
+		"a server reboots in a token request during a remediation": 1984,
+	} {
+		t.Run(name, func(t *testing.T) {
+			m := simulate(seed)
+			require.Empty(t, m.broken, m.report(seed))
+		})
+	}
+}
+
 // A failure can be investigated only if its seed reproduces it, although keys and map order are random.
 func TestSimulate_IsDeterministicForASeed(t *testing.T) {
 	tier.Extended(t)

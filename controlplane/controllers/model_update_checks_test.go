@@ -157,8 +157,13 @@ func (m *model) checkRemediation(s *modelServer) {
 }
 
 // checkRolloutDeletion checks a deletion that is neither a remediation nor part of a restore.
-func (m *model) checkRolloutDeletion() {
+func (m *model) checkRolloutDeletion(deleted *modelServer) {
 	if m.updates == nil || !m.served || !m.connected() {
+		return
+	}
+	// An update needs a Node for its Pod, so a corrected spec reaches a server that never had one only through a replacement.
+	neverHadNode := deleted.node == nil && !deleted.machine.Status.NodeRef.IsDefined()
+	if neverHadNode && deleted.declaredBuild() != m.updates.request.build {
 		return
 	}
 	staying := 0

@@ -170,9 +170,13 @@ func (m *model) syncAnnotations(machine *clusterv1.Machine, desired map[string]s
 	}
 }
 
-// applyVersion stores the version of an applied Machine, and puts the stored Machine into the response.
-func (m *model) applyVersion(s *modelServer, version string, response runtime.Unstructured) error {
+// applyUpdate stores the version and the restart time of an applied Machine, and puts the stored Machine into the response.
+func (m *model) applyUpdate(s *modelServer, applied *clusterv1.Machine, response runtime.Unstructured) error {
+	version := applied.Spec.Version
 	s.machine.Spec.Version = version
+	if restarted, found := applied.Annotations[controlplanev1.RestartedAfterAnnotation]; found {
+		s.machine.Annotations[controlplanev1.RestartedAfterAnnotation] = restarted
+	}
 	if version != s.files.installed.version {
 		m.fail(declaredWrongBuild)
 	}
