@@ -87,13 +87,14 @@ func (s *dockerSuite) testManagement(t *testing.T) {
 		c.awaitSpec(want)
 		assert.Equal(c.t, []string{"kept"}, c.marks())
 	})
+	// This check precedes the uninstallation, in which clusterctl deletes the roles of Pods that are still running.
+	requireNoRequestForbidden(t, s.engine)
 	c.scenario(t, "uninstall after the move out", func() {
 		const inItself = "export KUBECONFIG=$PWD/my-cluster.kubeconfig\n"
 		c.runAsUser(inItself + "kubectl delete validatingadmissionpolicybinding k3s-self-management\n" + readSection(c.t, "installation.md", "Uninstall").sh[0])
 		assert.NotRegexp(c.t, "kthrees|capi-k3s", c.runAsUser(inItself+"kubectl get crds,deployments --all-namespaces --output=name"))
 		c.awaitSpec(want)
 	})
-	requireNoRequestForbidden(t, s.engine)
 }
 
 // deployToK3s installs a K3s on a fourth host, runs "make deploy" for it, and returns a cluster to create there. Nothing deletes that
