@@ -144,16 +144,21 @@ func TestDecide_KeepsSimulatedClustersAlive(t *testing.T) {
 	}
 }
 
-// The default seeds miss these situations. A change to the model's random choices can give a seed a different history.
+// The default seeds miss these situations. If a change to the model removes the events from a seed's history, select a different seed.
 func TestSimulate_SurvivesRareSituations(t *testing.T) {
-	for name, seed := range map[string]int{
-		"a new version replaces a server that never had a Node":    1056,
-		"an in-place upgrade also loads new CAs":                   1199,
-		"a server reboots in a token request during a remediation": 1984,
+	for _, tc := range []struct {
+		name   string
+		seed   int
+		events string
+	}{
+		{"a new version replaces a server that never had a Node", 1056, `(?s)keeps crashing.*wants version.*control plane deletes Machine`},
+		{"an in-place update also loads new CAs", 1199, `previous CAs on .*/restarted`},
+		{"a member's removal precedes the token requests", 1984, `requests the removal of the member.*\n(.*K3s saves.*\n)*.*sends token`},
 	} {
-		t.Run(name, func(t *testing.T) {
-			m := simulate(seed)
-			require.Empty(t, m.broken, m.report(seed))
+		t.Run(tc.name, func(t *testing.T) {
+			m := simulate(tc.seed)
+			require.Empty(t, m.broken, m.report(tc.seed))
+			require.Regexp(t, tc.events, m.report(tc.seed))
 		})
 	}
 }
