@@ -154,6 +154,7 @@ func TestSimulate_SurvivesRareSituations(t *testing.T) {
 		{"a new version replaces a server that never had a Node", 1056, `(?s)keeps crashing.*wants version.*control plane deletes Machine`},
 		{"an in-place update also loads new CAs", 1199, `previous CAs on .*/restarted`},
 		{"a member's removal precedes the token requests", 1984, `requests the removal of the member.*\n(.*K3s saves.*\n)*.*sends token`},
+		{"a rotation repeats after a server was cleaned up", 7408, `task finish on .*: Succeeded.*\n(.*\n)*.*phase Reencrypting.*FellBack`},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			m := simulate(tc.seed)

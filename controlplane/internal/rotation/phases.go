@@ -74,18 +74,17 @@ func (p *planner) stage() bool {
 	return done
 }
 
-// planRestarting restarts one server at a time, and then stores the agent token. It decides from the tokens that the servers
-// accept, so a server that has rebooted by itself is not restarted again.
+// planRestarting restarts one server at a time, and then stores the agent token.
 func (p *planner) planRestarting() {
 	r := &p.Record
 	servers := p.participants()
-	i := slices.IndexFunc(servers, func(s Server) bool { return s.Name == r.Restarting && !s.UsesNext })
+	i := slices.IndexFunc(servers, func(s Server) bool { return s.Name == r.Restarting && p.needsRestart(s) })
 	if i < 0 {
 		r.Restarting = ""
 		if p.waitForServers() {
 			return
 		}
-		if i = slices.IndexFunc(servers, func(s Server) bool { return !s.UsesNext }); i < 0 {
+		if i = slices.IndexFunc(servers, p.needsRestart); i < 0 {
 			p.planCommitting()
 			return
 		}
@@ -93,8 +92,21 @@ func (p *planner) planRestarting() {
 	p.planRestart(servers[i])
 }
 
+// needsRestart reports whether the restart task must run on a server. At first it depends only on the tokens that the server
+// accepts, so a server that has rebooted by itself is skipped.
+//
+// After a failure, the task runs on every server. One that has been cleaned up or has joined since then takes the new tokens from
+// its configuration, and cannot be cleaned up again until its selector has chosen them. The task does not restart the others.
+func (p *planner) needsRestart(server Server) bool {
+	return !server.UsesNext || p.Record.Failures > 0 && !p.Results.Succeeded(p.restartStep(server))
+}
+
+func (p *planner) restartStep(server Server) Step {
+	return taskStep(server, tokentask.Restart(p.Record.stepID("restart"), p.pair(p.next)))
+}
+
 func (p *planner) planRestart(server Server) {
-	step := taskStep(server, tokentask.Restart(p.Record.stepID("restart"), p.pair(p.next)))
+	step := p.restartStep(server)
 	awaited := "Machine " + server.Name + " to restart K3s"
 	if server.Err != nil && !server.Unrecognized && p.Now.Sub(p.Record.Since.Time) < maxErrorDelay {
 		p.wait("Waiting for %s", awaited)

@@ -56,6 +56,9 @@ var (
 	nextLost change = func(in *Input) { in.Secrets.Next, in.Secrets.History = nil, nil }
 )
 
+// current records the server that is restarting.
+func current(name string) change { return func(in *Input) { in.Record.Restarting = name } }
+
 func after(d time.Duration) change { return func(in *Input) { in.Now = now.Add(d) } }
 
 func TestDecide_StartsOnlyOnRequestInAHealthyCluster(t *testing.T) {
@@ -120,7 +123,6 @@ func TestDecide_ChangesTheDatastoreOnlyAfterEveryServerIsStaged(t *testing.T) {
 }
 
 func TestDecide_RestartsOneServerAtATime(t *testing.T) {
-	current := func(name string) change { return func(in *Input) { in.Record.Restarting = name } }
 	fellBack := failedWith(tokentask.FellBackReason, "restart/a")
 	runPlans(t, map[string]planCase{
 		"the first server":               {in: inputIn(restarting), phase: restarting, steps: []string{"restart/a"}},
@@ -143,6 +145,19 @@ func TestDecide_RestartsOneServerAtATime(t *testing.T) {
 		"a server lost the new token": {in: inputIn(committing, onServers("b", func(s *Server) { s.UsesNext = false })), phase: restarting, steps: []string{"restart/b"}},
 		"the agent token is stored":   {in: inputIn(committing, succeeded("commit")), phase: cleaningUp},
 		"no server is left":           {in: inputIn(restarting, unreachable, func(in *Input) { in.Stranded = true }), phase: cleaningUp},
+	})
+}
+
+// A server that has been cleaned up accepts the new tokens, but the task "finish" fails on it until the selector has chosen them.
+func TestDecide_RunsTheRestartTaskOnEveryServerOfARepeatedRotation(t *testing.T) {
+	repeated := func(changes ...change) Input {
+		return inputIn(restarting, append([]change{func(in *Input) { in.Record.Failures = 1 }, restarted("abc")}, changes...)...)
+	}
+	runPlans(t, map[string]planCase{
+		"no task has run":         {in: repeated(), phase: restarting, steps: []string{"restart/a"}},
+		"a task is running":       {in: repeated(current("b")), phase: restarting, steps: []string{"restart/b"}},
+		"a task has succeeded":    {in: repeated(current("a"), succeeded("restart/a")), phase: restarting, steps: []string{"restart/b"}},
+		"every task has finished": {in: repeated(succeeded("restart/a", "restart/b", "restart/c")), phase: committing, steps: []string{"commit"}},
 	})
 }
 
