@@ -5,9 +5,12 @@ package e2e
 import (
 	"context"
 	"errors"
+	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -31,6 +34,15 @@ func (s *dockerSuite) testRotations(t *testing.T) {
 		stop := c.startWriter()
 		c.requireRevokes("after a token rotation", c.requireTokenRotation)
 		c.requireWritten(stop())
+	})
+	c.scenario(t, "a token rotation that repeats after its cleanup", func() {
+		tokens, before := c.tokens(), c.machineUIDs()
+		c.rewindRotation()
+		c.awaitRotationPhase(controlplanev1.TokenRotationRestarting)
+		c.awaitRotationPhase(controlplanev1.TokenRotationCompleted)
+		c.requireRotated(first)
+		assert.True(c.t, tokens == c.tokens(), "the tokens must not change")
+		assert.Equal(c.t, before, c.machineUIDs())
 	})
 	c.scenario(t, "power cuts during a token rotation", func() {
 		previous, before := c.tokens(), c.machineUIDs()
@@ -106,6 +118,16 @@ func (c *dockerCluster) requireTokenRotation() {
 	after := c.keepsakesWith()
 	assert.Equal(c.t, before.machines, after.machines)
 	assert.Equal(c.t, before.nodes, after.nodes)
+}
+
+// rewindRotation sets the record of a completed rotation back to Reencrypting, as the restore of an older management cluster does.
+// The serial increases, because the operator would otherwise prefer its own copy of the record.
+func (c *cluster) rewindRotation() {
+	c.t.Helper()
+	completed, record := regexp.MustCompile(`"serial":\d+,"phase":"Completed"`), c.controlPlane().Annotations[controlplanev1.TokenRotationAnnotation]
+	require.Regexp(c.t, completed, record)
+	record = completed.ReplaceAllString(record, fmt.Sprintf(`"serial":%d,"phase":"Reencrypting"`, time.Now().Add(time.Minute).Unix()))
+	c.patch(c.controlPlane(), fmt.Sprintf(`{"metadata":{"annotations":{%q:%q}}}`, controlplanev1.TokenRotationAnnotation, record))
 }
 
 // requireCARotation rotates the CAs while a Pod on a worker has a service account. The Pod's credentials must stay valid.
