@@ -75,8 +75,9 @@ register_file() {
 	record=${record%/path}
 	if [ -z "$record" ]; then
 		record=$records/update-$(cat "$state/id")-${entry##*/}
-		mkdir -p "$record" && { [ ! -e "$stem.capk3s-previous" ] || cp -p "$stem.capk3s-previous" "$record/previous"; } &&
-			printf %s "$path" >"$record/path" || cannot_write "$record"
+		mkdir -p "$record" || cannot_write "$record"
+		[ ! -e "$stem.capk3s-previous" ] || cp -p "$stem.capk3s-previous" "$record/previous" || cannot_write "$record"
+		printf %s "$path" >"$record/path" || cannot_write "$record"
 	fi
 	[ ! -e "$record/previous" ] || cp "$path" "$record/written" || cannot_write "$record"
 }
