@@ -120,7 +120,7 @@ func (c *dockerCluster) requireTokenRotation() {
 	assert.Equal(c.t, before.nodes, after.nodes)
 }
 
-// rewindRotation sets the record of a completed rotation back to Reencrypting, as the restore of an older management cluster does.
+// rewindRotation sets the record of a completed rotation back to Reencrypting, and changes no Secret or server.
 // The serial increases, because the operator would otherwise prefer its own copy of the record.
 func (c *cluster) rewindRotation() {
 	c.t.Helper()

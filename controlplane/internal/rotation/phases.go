@@ -96,9 +96,13 @@ func (p *planner) planRestarting() {
 // accepts, so a server that has rebooted by itself is skipped.
 //
 // After a failure, the task runs on every server. One that has been cleaned up or has joined since then takes the new tokens from
-// its configuration, and cannot be cleaned up again until its selector has chosen them. The task does not restart the others.
+// its configuration, and cannot be cleaned up again until its selector has chosen them. The task does not restart a server
+// whose selector has already chosen the new tokens.
 func (p *planner) needsRestart(server Server) bool {
-	return !server.UsesNext || p.Record.Failures > 0 && !p.Results.Succeeded(p.restartStep(server))
+	if !server.UsesNext {
+		return true
+	}
+	return p.Record.Failures > 0 && !p.Results.Succeeded(p.restartStep(server))
 }
 
 func (p *planner) restartStep(server Server) Step {
