@@ -5,6 +5,7 @@ package e2e
 import (
 	"context"
 	"fmt"
+	"os"
 	"slices"
 	"testing"
 	"time"
@@ -16,6 +17,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/test/environment"
 )
 
 const kubeletCertificate = "/var/lib/rancher/k3s/agent/client-kubelet.crt"
@@ -44,6 +46,7 @@ func (s *dockerSuite) testVirtualIP(t *testing.T) {
 		c.requireRenewalOfFollower()
 		c.awaitSpec(want)
 	})
+	c.scenario(t, "handover in a renewal", c.requireHandoverInRenewal)
 	c.scenario(t, "restore beside a server without a quorum", c.requireRestoreKeepsSurvivor)
 }
 
@@ -76,6 +79,35 @@ func (c *siteCluster) requireRenewalOfFollower() {
 	c.moveEndpointTo(host)
 }
 
+// requireHandoverInRenewal renews the certificates of the server with the virtual IP. A different server must hold kube-vip's Lease
+// before K3s stops.
+func (c *siteCluster) requireHandoverInRenewal() {
+	c.t.Helper()
+	if os.Getenv(environment.KubeVIPVariable) == "" {
+		c.t.Skip(environment.KubeVIPVariable + " is not set")
+	}
+	const getHolder = "k3s kubectl get lease plndr-cp-lock --namespace=kube-system --output=jsonpath={.spec.holderIdentity}"
+	servers := c.serverHosts()
+	for _, server := range servers {
+		c.runOn(server.Name(), "until pgrep -x kube-vip; do sleep 1; done")
+	}
+	leader := servers[slices.IndexFunc(servers, c.holdsEndpoint)]
+	previous := c.runOn(leader.Name(), getHolder)
+
+	// systemd runs the ExecStop of the last drop-in after the handover, and before it stops K3s.
+	const dropIn = "/etc/systemd/system/k3s.service.d/zz-test.conf"
+	c.runOn(leader.Name(), `printf '[Service]\nExecStop=/bin/sh -c "`+getHolder+` >/run/holder"\n' >`+dropIn+`; systemctl daemon-reload`)
+	defer c.runOn(leader.Name(), "rm "+dropIn+"; systemctl daemon-reload")
+	c.setExpiry(leader.Path(kubeletCertificate), time.Now().AddDate(0, 0, 30), c.authoritiesOf(&c.servers()[0]))
+	c.awaitRenewal(leader.Name(), "k3s")
+
+	successor := c.runOn(leader.Name(), "cat /run/holder")
+	require.NotEmpty(c.t, successor)
+	require.NotEqual(c.t, previous, successor)
+	assert.False(c.t, c.holdsEndpoint(leader))
+	c.reconnect()
+}
+
 // moveEndpointTo suspends kube-vip on the other servers until the host has the virtual IP. It then kills them, because a
 // previous leader that resumes announces the address again until its Lease renewal times out.
 func (c *siteCluster) moveEndpointTo(host string) {
@@ -97,7 +129,7 @@ func (c *siteCluster) awaitRenewal(host, unit string) {
 	c.runOn(host, `run() { systemctl show --value --property=InvocationID `+unit+`; }
 before=$(run)
 touch -d '1 month ago' `+kubeletCertificate+`
-mkdir /run/systemd/system/capk3s-renew.timer.d
+mkdir -p /run/systemd/system/capk3s-renew.timer.d
 printf '[Timer]\nOnCalendar=*:*:0/5\nRandomizedDelaySec=0\nAccuracySec=1\n' >/run/systemd/system/capk3s-renew.timer.d/test.conf
 systemctl daemon-reload
 systemctl is-active capk3s-renew.timer
