@@ -72,10 +72,14 @@ func (c *siteCluster) requireRestoreKeepsSurvivor() {
 	assert.Subset(c.t, c.serverNames(), previous)
 	c.runOn("host-5", "test ! -e /run/k3s-restore.log")
 
+	// The unit may not be active: K3s restarts if it loses a Lease, and then waits for its quorum.
+	const mainPID = "systemctl show --value --property=MainPID k3s"
+	survivor := c.runOn("host-3", mainPID)
+	require.NotEqual(c.t, "0", survivor, "K3s is not running")
 	cancel := readSection(c.t, "restore.md", "Cancel a restore")
 	c.runAsUser(cancel.sh[0] + "while [ -n \"$(" + strings.TrimSpace(cancel.sh[1]) + ")\" ]; do sleep 2; done")
 	assert.ElementsMatch(c.t, previous, c.serverNames())
-	c.runOn("host-3", "systemctl is-active k3s")
+	assert.Equal(c.t, survivor, c.runOn("host-3", mainPID), "the cancellation must not stop or restart K3s")
 
 	c.requestRestore("/srv/snapshot", true)
 	c.awaitRestored()
