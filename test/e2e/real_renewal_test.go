@@ -34,7 +34,7 @@ func (s *dockerSuite) testVirtualIP(t *testing.T) {
 
 	c.scenario(t, "renewal after a token rotation and a reboot", func() {
 		c.rotateTokens()
-		c.docker("restart", "host-4")
+		c.reboot("host-4")
 		c.runOn("host-4", "until systemctl is-active k3s-agent; do sleep 1; done")
 		file := c.hostOf(c.onlyWorker()).Path(kubeletCertificate)
 		c.setExpiry(file, time.Now().AddDate(0, 0, 30), c.authoritiesOf(&c.servers()[0]))

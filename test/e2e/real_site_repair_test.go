@@ -70,8 +70,7 @@ kubectl wait --for=condition=WaitingForConsent machine ` + worker + ` --timeout=
 		machines, data, steps := c.machineUIDs(), c.volumeData("pi1"), readSection(c.t, hostOperations, "Reboot a host").sh
 		c.inWorkload("delete pod pi1") // A drain does not evict a Pod without a controller.
 		c.runAsUser("clusterctl get kubeconfig my-cluster >my-cluster.kubeconfig\n" + steps[0] + "echo MACHINE=$MACHINE NODE=$NODE >variables")
-		c.docker("restart", "host-1")
-		c.runOn("host-1", "ip route replace default via 192.0.2.2")
+		c.reboot("host-1")
 		c.runAsUser(". ./variables\n" + steps[1])
 		c.reconnect()
 		settle()

@@ -138,3 +138,10 @@ func (c *siteCluster) awaitHost(n int, reason string) string {
 func (c *siteCluster) holdsEndpoint(server host) bool {
 	return c.runOn(server.Name(), "ip -o address show to 192.0.2.10") != ""
 }
+
+// reboot restarts a host with the given flags of "docker restart". It restores the default route, which the container loses.
+func (c *siteCluster) reboot(host string, flags ...string) {
+	c.t.Helper()
+	c.docker(append([]string{"restart", host}, flags...)...)
+	c.runOn(host, "ip route replace default via 192.0.2.2")
+}

@@ -25,8 +25,8 @@ func (c *siteCluster) testRebootedWorker(scale func(int)) {
 	const log = "/var/log/containers/shop.log"
 	c.runOn("host-2", "mkdir -p /var/log/containers; echo paid >"+log)
 	scale(1)
-	c.docker("restart", "host-2")
-	c.runOn("host-2", `ip route replace default via 192.0.2.2; until systemctl is-active k3s-agent; do sleep 1; done
+	c.reboot("host-2")
+	c.runOn("host-2", `until systemctl is-active k3s-agent; do sleep 1; done
 ip link add cilium_host type veth peer name cilium_net; ip address add 10.42.0.77/32 dev cilium_host
 iptables -N CILIUM_INPUT; iptables -I INPUT -j CILIUM_INPUT`)
 	scale(0)
