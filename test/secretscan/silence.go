@@ -84,11 +84,19 @@ func (g *Guard) LearnToken(name, value string) {
 	g.tokens[value] = true
 }
 
-// learn takes a secret's beginning, as it is and in base64. Where that begins in a larger text decides on how it looks.
+// learn takes a secret's beginning, as it is and in base64.
 func (g *Guard) learn(name, secret string) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	g.words[beginning(secret)] = name
+	for _, encoded := range InBase64(secret) {
+		g.words[beginning(encoded)] = name + " in base64"
+	}
+}
+
+// InBase64 returns the forms that a secret has inside a larger base64 text, one for each of the three alignments. It omits a form that
+// is short enough to occur by chance.
+func InBase64(secret string) (forms []string) {
 	for shift := range 3 {
 		shifted := strings.Repeat("-", shift) + secret
 		encoded := base64.StdEncoding.EncodeToString([]byte(shifted[:len(shifted)/3*3])) // the rest depends on what follows
@@ -96,9 +104,10 @@ func (g *Guard) learn(name, secret string) {
 			encoded = encoded[4:] // not of the secret alone
 		}
 		if len(encoded) >= shortest {
-			g.words[beginning(encoded)] = name + " in base64"
+			forms = append(forms, encoded)
 		}
 	}
+	return forms
 }
 
 func beginning(secret string) string { return secret[:min(len(secret), wordLength)] }
