@@ -4,6 +4,7 @@ import (
 	"net"
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/collections"
 
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
 )
@@ -15,11 +16,15 @@ import (
 // other change would wait for it. A server that matches the spec is kept, because its replacement would fail in the same way.
 func (s *scope) failedServer() *clusterv1.Machine {
 	view := s.etcd()
-	return s.Active().Filter(func(machine *clusterv1.Machine) bool {
+	return s.mayHaveFailed().Filter(func(machine *clusterv1.Machine) bool {
 		neverStarted := view.NeverHadNode(machine) && s.isOverdue(machine, machine.CreationTimestamp.Time)
-		failed := neverStarted || view.KeepsExiting(machine)
-		return failed && s.isOutdated(machine)
+		return neverStarted || view.KeepsExiting(machine)
 	}).Oldest()
+}
+
+// mayHaveFailed returns the candidates for [scope.failedServer]. It does not depend on the probes, which are read last.
+func (s *scope) mayHaveFailed() collections.Machines {
+	return s.Active().Filter(s.etcd().NeverWorked).Filter(s.isOutdated)
 }
 
 // newSupervisors returns the address of K3s' own port for each etcd member whose server may run only etcd.

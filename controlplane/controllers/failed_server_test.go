@@ -95,7 +95,96 @@ func TestFailedServer_IsNeverAServerThatRestartsOrBoots(t *testing.T) {
 	assert.Nil(t, s.failedServer())
 
 	setNode(s, "m1", corev1.NodeReady, corev1.ConditionUnknown)
-	assert.Equal(t, s.Machines["m1"], s.failedServer())
+	assert.Nil(t, s.failedServer())
+}
+
+// updatingScope returns three servers with an upgrade in place and the fallback Never. The Node of m1 has the given age, and stopped being
+// ready a minute after its creation. Its server refuses connections to K3s' own port.
+func updatingScope(age time.Duration) *scope {
+	s := probedScope(3, etcdOnlyMember)
+	spec := &s.ControlPlane.Spec
+	spec.Version = nextPatch
+	spec.Rollout.Strategy.Type = controlplanev1.InPlace
+	spec.Rollout.Strategy.InPlace.Fallback = controlplanev1.FallbackNever
+	created := metav1.NewTime(s.now.Add(-age))
+	s.Machines["m1"].CreationTimestamp = created
+	s.workload.Nodes["m1"].CreationTimestamp = created
+	setReady(s, "m1", corev1.ConditionUnknown, created.Add(time.Minute))
+	return s
+}
+
+// setReady changes the Ready condition of a server's Node at the given time.
+func setReady(s *scope, name string, status corev1.ConditionStatus, at time.Time) *corev1.NodeCondition {
+	ready := &s.workload.Nodes[name].Status.Conditions[0]
+	ready.Status = status
+	ready.LastTransitionTime = metav1.NewTime(at)
+	return ready
+}
+
+// An upgrade in place waits for an old server whose Node is not ready. K3s restarts there, and closes its own port before etcd's.
+func TestDecide_DoesNotEraseAnOldServerThatRestarts(t *testing.T) {
+	const age = 100 * 24 * time.Hour
+	dropStatus := func(s *scope) {
+		s.Machines["m1"].Status = clusterv1.MachineStatus{}
+		s.Machines["m1"].Annotations[controlplanev1.EtcdMemberAnnotation] = memberOf("m1")
+	}
+	for name, change := range map[string]func(*scope){
+		"its Node is not ready":   func(*scope) {},
+		"its Node is unreachable": func(s *scope) { setReady(s, "m1", corev1.ConditionUnknown, s.now) },
+		"its clock was reset":     func(s *scope) { setReady(s, "m1", corev1.ConditionFalse, s.now.Add(-2*age)) },
+		"its kubelet has reported for long without being ready": func(s *scope) {
+			setReady(s, "m1", corev1.ConditionFalse, s.now.Add(-age)).LastHeartbeatTime = metav1.NewTime(s.now)
+		},
+		"after a move": func(s *scope) {
+			dropStatus(s)
+			s.Machines["m1"].CreationTimestamp = metav1.NewTime(s.now)
+		},
+		"its Node was deleted before a move": func(s *scope) {
+			dropStatus(s)
+			delete(s.workload.Nodes, "m1")
+			removeMemberOf(s, "m1")
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := updatingScope(age)
+			setReady(s, "m1", corev1.ConditionFalse, s.now)
+			require.Contains(t, s.newSupervisors(), memberOf("m1"), "the operator checks this server's port")
+			change(s)
+			assert.Nil(t, s.failedServer())
+			assert.Nil(t, decide(s).delete)
+			assert.NotContains(t, etcdCondition(s).Message, "keeps exiting")
+			assert.NotContains(t, s.desired().Annotations(s.Machines["m1"]), controlplanev1.FailedStartAnnotation)
+		})
+	}
+}
+
+func TestFailedServer_IsRecordedUntilItWorks(t *testing.T) {
+	s := updatingScope(2 * time.Minute)
+	machine := s.Machines["m1"]
+	pass := func(duration time.Duration) {
+		machine.Annotations = s.desired().Annotations(machine)
+		s.now = s.now.Add(duration)
+	}
+	require.Same(t, machine, decide(s).delete)
+
+	// A later attempt to start K3s makes the Node ready for a moment. The cluster is then moved.
+	pass(time.Hour)
+	setReady(s, "m1", corev1.ConditionTrue, s.now)
+	pass(time.Minute)
+	setReady(s, "m1", corev1.ConditionUnknown, s.now)
+	observed := s.workload
+	loseStatus(s)
+	pass(time.Minute)
+	s.workload = observed
+	require.Same(t, machine, s.failedServer())
+
+	// The cause was temporary.
+	setReady(s, "m1", corev1.ConditionTrue, s.now)
+	pass(3 * time.Minute)
+	pass(time.Minute)
+	assert.NotContains(t, machine.Annotations, controlplanev1.FailedStartAnnotation)
+	setReady(s, "m1", corev1.ConditionUnknown, s.now)
+	assert.Nil(t, s.failedServer())
 }
 
 // If K3s promotes the learner before the cleanup stops it, the only other server loses its quorum.

@@ -70,6 +70,10 @@ const (
 	// Machine is up to date for a spec.rollout.after up to that time, with every strategy.
 	RestartedAfterAnnotation = "controlplane.cluster.x-k8s.io/k3s-restarted-after"
 
+	// FailedStartAnnotation on a server's Machine records that K3s exited soon after it had registered its Node, and has not worked
+	// since. The operator may delete such a Machine as soon as it is outdated, with every strategy.
+	FailedStartAnnotation = "controlplane.cluster.x-k8s.io/k3s-failed-start"
+
 	// ProtectLocalVolumesAnnotation makes the deletion of a Machine in a rollout or a scale-down wait while its Node has bound local
 	// volumes. Users set it to "true" in the Machines' template.
 	ProtectLocalVolumesAnnotation = "controlplane.cluster.x-k8s.io/k3s-protect-local-volumes"

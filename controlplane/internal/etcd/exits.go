@@ -2,8 +2,10 @@ package etcd
 
 import (
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/remote/etcdprobe"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
@@ -27,11 +29,48 @@ func (v *View) IsEstablished(machine *clusterv1.Machine) bool {
 	return false
 }
 
-// KeepsExiting reports whether a server has joined etcd, but its K3s does not stay up. Its host then runs only etcd, or nothing.
-// A server with a ready Node never counts, because K3s also closes its own port first in a normal restart.
+// NeverWorked reports whether a server is known not to have worked so far. It reads only the Node and the Machine's annotations, which
+// survive a restart of the operator, a move and a restore. Without such evidence, it returns false.
+func (v *View) NeverWorked(machine *clusterv1.Machine) bool {
+	node := v.NodeOf(machine)
+	if node == nil {
+		// K3s removes the member of a deleted Node. Once the Machine has also lost its status, only the member's name remains.
+		memberRemoved := machine.Annotations[controlplanev1.EtcdMemberAnnotation] != "" && v.MemberOf(machine) == nil
+		return v.NeverHadNode(machine) && !memberRemoved
+	}
+	recorded := metav1.HasAnnotation(machine.ObjectMeta, controlplanev1.FailedStartAnnotation)
+	return !v.IsEstablished(machine) && (recorded || reportedOnlyAtStart(node))
+}
+
+// reportedOnlyAtStart reports whether a Node's Ready condition was last written within startPeriod of the Node's creation.
+func reportedOnlyAtStart(node *corev1.Node) bool {
+	created := node.CreationTimestamp.Time
+	for _, condition := range node.Status.Conditions {
+		if condition.Type != corev1.NodeReady {
+			continue
+		}
+		// A host without a battery-backed clock can report a time in the past after a reboot.
+		changedLater := condition.LastTransitionTime.Sub(created).Abs() > startPeriod
+		reportedLater := condition.LastHeartbeatTime.Sub(created) > startPeriod
+		return !created.IsZero() && !changedLater && !reportedLater
+	}
+	return false
+}
+
+// HasFailedStart reports whether a Machine needs [controlplanev1.FailedStartAnnotation]. Each further attempt to start K3s can update
+// the Node, which then no longer shows that the server never worked.
+func (v *View) HasFailedStart(machine *clusterv1.Machine) bool {
+	if metav1.HasAnnotation(machine.ObjectMeta, controlplanev1.FailedStartAnnotation) {
+		return !v.IsEstablished(machine)
+	}
+	return v.Probes.Count(etcdprobe.Down) > 0 && v.NodeOf(machine) != nil && v.KeepsExiting(machine)
+}
+
+// KeepsExiting reports whether a new server has joined etcd, but its K3s does not stay up. Its host then runs only etcd, or nothing.
+// A server that has worked or has a ready Node never counts, because K3s also closes its own port first in a normal restart.
 func (v *View) KeepsExiting(machine *clusterv1.Machine) bool {
 	member := v.PresumedMemberOf(machine)
-	if member == nil || v.NodeReady(machine) {
+	if member == nil || v.NodeReady(machine) || !v.NeverWorked(machine) {
 		return false
 	}
 	probe := v.Probes[member.Name]

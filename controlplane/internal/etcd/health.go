@@ -22,6 +22,10 @@ const (
 	// readyTimeout is how long a new Node may take to become ready and to report its etcd member as a voter.
 	readyTimeout = 2 * time.Minute
 
+	// startPeriod is how long a new Node can report although K3s keeps exiting. It covers the host's second attempt after two minutes,
+	// and the time until Kubernetes notices that the kubelet has stopped.
+	startPeriod = 5 * time.Minute
+
 	// deadTimeout is how long a server must be down before it counts as dead. It leaves time for a reboot.
 	deadTimeout = 5 * time.Minute
 )

@@ -114,9 +114,9 @@ func (g *Group) Labels() map[string]string {
 	}
 }
 
-// Annotations returns a Machine's annotations: the user's, the etcd pre-terminate hook, the records of a remediation and a
-// restart, the name of its etcd member, and skip-remediation during an in-place update. It does not add the hook again once
-// it was removed from a deleted Machine.
+// Annotations returns a Machine's annotations: the user's, the etcd pre-terminate hook, the records of a remediation, a
+// restart and a failed start, the name of its etcd member, and skip-remediation during an in-place update. It does not add the hook
+// again once it was removed from a deleted Machine.
 func (d *Desired) Annotations(machine *clusterv1.Machine) map[string]string {
 	annotations := copyMap(d.ControlPlane.Spec.MachineTemplate.ObjectMeta.Annotations)
 	if !d.Etcd.External {
@@ -132,6 +132,9 @@ func (d *Desired) Annotations(machine *clusterv1.Machine) map[string]string {
 		if record, ok := machine.Annotations[key]; ok {
 			annotations[key] = record
 		}
+	}
+	if d.Etcd.HasFailedStart(machine) {
+		annotations[controlplanev1.FailedStartAnnotation] = ""
 	}
 	if _, held := machine.Annotations[controlplanev1.PreTerminateHookAnnotation]; !held && !machine.DeletionTimestamp.IsZero() {
 		delete(annotations, controlplanev1.PreTerminateHookAnnotation)
