@@ -44,8 +44,9 @@ type removal struct {
 }
 
 // admit adds a Machine creation, Machine deletion or etcd member removal to the plan. For a restart, it only runs the checks. It
-// returns an error instead if a different operation excludes the change, if etcd has an alarm or might lose quorum, or if the
-// pre-rollout snapshot has not been taken yet. Call it after all other checks, so that the snapshot is as recent as possible.
+// returns an error instead if a different operation excludes the change, if etcd has an alarm or might lose quorum, if the user has
+// not allowed the loss of the server's data, or if the pre-rollout snapshot has not been taken yet. Call it after all other checks, so
+// that the snapshot is as recent as possible.
 //
 // Snapshot restores and control plane deletion bypass admit, because they discard the whole etcd cluster.
 func (p *plan) admit(s *scope, d disruption) *refusal.Error {
@@ -57,6 +58,7 @@ func (p *plan) admit(s *scope, d disruption) *refusal.Error {
 		p.quorumKnown(s, d),
 		keepsQuorum(s, d),
 		view.HealthKnown(),
+		p.keepsData(s, d),
 	); blocked != nil {
 		return blocked
 	}
@@ -145,6 +147,21 @@ func keepsQuorum(s *scope, d disruption) *refusal.Error {
 		return s.etcd().CanRemove(d.delete)
 	}
 	return nil
+}
+
+// keepsData returns an error if a Machine's deletion would erase a server that the rollout strategy must keep, or protected local
+// volumes. It does not delay a remediation, or the deletion of a server that has not joined a cluster.
+func (p *plan) keepsData(s *scope, d disruption) *refusal.Error {
+	if d.delete == nil || d.remediate != nil || !s.initialized() || s.onlyHeldServers() {
+		return nil
+	}
+	surplus := len(s.Active()) > s.Replicas()
+	replaceable := s.ControlPlane.Spec.Rollout.Strategy.ReplacesMachines() || s.etcd().NeverWorked(d.delete)
+	if !surplus && !replaceable {
+		return refusal.New(controlplanev1.ReplacementRequiredReason, "Keeping Machine %s, because the rollout strategy does not replace servers. %s. "+
+			"To allow that, %s", d.delete.Name, inplace.ReplacementErases, inplace.AllowReplacement(s.Cluster))
+	}
+	return p.volumesReleased(s, d.delete)
 }
 
 // keepsEndpoint returns an error if the change would remove the server whose own address is the control plane endpoint. It compares

@@ -149,6 +149,7 @@ func TestAdmit_BlocksOtherDisruptionsUntilAnUpdateIsOverdue(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := inPlaceScope(3)
+			s.ControlPlane.Spec.Rollout.Strategy.InPlace.Fallback = controlplanev1.FallbackReplace
 			updating(s, inplace.Staging)
 			require.Nil(t, (&plan{}).admit(s, of(s)))
 			deadline := updating(s, inplace.Switching).Deadline()

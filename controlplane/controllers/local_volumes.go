@@ -25,7 +25,7 @@ type localVolumes struct {
 // reaches the Machines only after this reconcile has made its plan.
 func (s *scope) protectsVolumes(machine *clusterv1.Machine) bool {
 	requested := localvolume.Protects(machine.Annotations) || localvolume.Protects(s.ControlPlane.Spec.MachineTemplate.ObjectMeta.Annotations)
-	return requested && !localvolume.HasConsent(machine) && localvolume.Reachable(s.etcd().NodeOf(machine))
+	return requested && !localvolume.HasConsent(machine) && localvolume.Recoverable(machine, s.etcd().NodeOf(machine))
 }
 
 // readLocalVolumes lists the volumes if a rollout or a scale-down may delete a protected server.
@@ -39,8 +39,9 @@ func (s *scope) readLocalVolumes(ctx context.Context) {
 	}
 }
 
+// mayDeleteServer must be true whenever [plan.keepsData] can reach the check of the volumes, which passes if they were not listed.
 func (s *scope) mayDeleteServer() bool {
-	return len(s.Active()) > s.Replicas() || len(s.toReplace()) > 0
+	return len(s.Active()) > s.Replicas() || len(s.toReplace()) > 0 || len(s.mayHaveFailed()) > 0
 }
 
 // volumesReleased returns an error while the deletion of a server would lose local volumes without the user's consent.

@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/remote/isolation"
 	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/refusal"
@@ -107,11 +108,23 @@ func HasConsent(machine *clusterv1.Machine) bool {
 	return machine.Annotations[controlplanev1.DeleteLocalVolumesAnnotation] == "true"
 }
 
-// Reachable reports whether a Node exists and its kubelet reports. The volumes of any other Node cannot be saved by waiting.
-func Reachable(node *corev1.Node) bool {
-	return node != nil && slices.ContainsFunc(node.Status.Conditions, func(c corev1.NodeCondition) bool {
+// OnExistingHost reports whether a Machine belongs to this project's infrastructure provider for existing hosts.
+func OnExistingHost(machine *clusterv1.Machine) bool {
+	return machine.Spec.InfrastructureRef.Kind == infrav1.MachineKind
+}
+
+// Recoverable reports whether waiting can save the volumes of a Machine. node is nil if the Machine's Node does not exist.
+//
+// An existing host returns with its disk after a reboot or a stop of K3s, and a deletion would erase it then. With other infrastructure
+// providers, a machine whose kubelet does not report counts as lost.
+func Recoverable(machine *clusterv1.Machine, node *corev1.Node) bool {
+	if node == nil {
+		return false
+	}
+	kubeletReports := slices.ContainsFunc(node.Status.Conditions, func(c corev1.NodeCondition) bool {
 		return c.Type == corev1.NodeReady && c.Status != corev1.ConditionUnknown
 	})
+	return kubeletReports || OnExistingHost(machine)
 }
 
 // ConsentCommand returns the command that allows the deletion of a Machine's local volumes.

@@ -140,7 +140,14 @@ func (r *Reconciler) reconcile(ctx context.Context, cluster *clusterv1.Cluster, 
 // isExempt reports whether a deletion may continue, whatever volumes the Node has.
 func isExempt(cluster *clusterv1.Cluster, machine *clusterv1.Machine) bool {
 	remediated := collections.IsUnhealthy(machine) || annotations.HasRemediateMachine(machine)
-	return localvolume.HasConsent(machine) || remediated || !cluster.DeletionTimestamp.IsZero() || !machine.Status.NodeRef.IsDefined()
+	return localvolume.HasConsent(machine) || remediated || !cluster.DeletionTimestamp.IsZero() || !mayHaveNode(machine)
+}
+
+// mayHaveNode reports whether a Machine has a nodeRef, or has run on an existing host. A move or a restore drops the nodeRef, and a
+// MachineSet can delete the Machine before Cluster API has set it again.
+func mayHaveNode(machine *clusterv1.Machine) bool {
+	ranOnHost := localvolume.OnExistingHost(machine) && machine.Spec.ProviderID != ""
+	return machine.Status.NodeRef.IsDefined() || ranOnHost
 }
 
 func (r *Reconciler) isRestoring(ctx context.Context, cluster *clusterv1.Cluster) bool {
@@ -156,27 +163,48 @@ func (r *Reconciler) isRestoring(ctx context.Context, cluster *clusterv1.Cluster
 func (r *Reconciler) checkVolumes(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) *refusal.Error {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
-	key, name, node := client.ObjectKeyFromObject(cluster), machine.Status.NodeRef.Name, &corev1.Node{}
+	key := client.ObjectKeyFromObject(cluster)
 	remote, err := workload.HealthyClient(ctx, r.ClusterCache, key)
 	if err == nil {
 		remote, err = r.ClusterCache.GetUncachedClient(ctx, key)
 	}
 	if err != nil {
-		return localvolume.Hold(machine, name, nil, err)
+		return localvolume.Hold(machine, "", nil, err)
 	}
-	var volumes []localvolume.Volume
-	switch err = remote.Get(ctx, client.ObjectKey{Name: name}, node); {
-	case apierrors.IsNotFound(err):
-		return nil
-	case err == nil && !localvolume.Reachable(node):
-		return nil
-	case err == nil:
-		volumes, err = localvolume.List(ctx, remote)
+	node, err := findNode(ctx, remote, machine)
+	if err != nil {
+		ctrl.LoggerFrom(ctx).Info("Failed to read the Machine's Node", "cause", err.Error())
+		return localvolume.Hold(machine, "", nil, err)
 	}
+	if !localvolume.Recoverable(machine, node) {
+		return nil
+	}
+	volumes, err := localvolume.List(ctx, remote)
 	if err != nil {
 		ctrl.LoggerFrom(ctx).Info("Failed to list the local volumes", "cause", err.Error())
 	}
-	return localvolume.Hold(machine, name, volumes, err)
+	return localvolume.Hold(machine, node.Name, volumes, err)
+}
+
+// findNode returns the Node of a Machine, or nil if it does not exist. Without a nodeRef, it compares the provider IDs.
+func findNode(ctx context.Context, remote client.Reader, machine *clusterv1.Machine) (*corev1.Node, error) {
+	if ref := machine.Status.NodeRef; ref.IsDefined() {
+		node := &corev1.Node{}
+		if err := remote.Get(ctx, client.ObjectKey{Name: ref.Name}, node); err != nil {
+			return nil, client.IgnoreNotFound(err)
+		}
+		return node, nil
+	}
+	nodes := &corev1.NodeList{}
+	if err := remote.List(ctx, nodes); err != nil {
+		return nil, err
+	}
+	for i := range nodes.Items {
+		if node := &nodes.Items[i]; node.Spec.ProviderID == machine.Spec.ProviderID {
+			return node, nil
+		}
+	}
+	return nil, nil
 }
 
 func (r *Reconciler) setHook(ctx context.Context, machine *clusterv1.Machine, wanted bool) error {

@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
@@ -89,23 +90,44 @@ func (f *fixture) hasHook() bool {
 	return metav1.HasAnnotation(f.machine.ObjectMeta, hook)
 }
 
-func TestReconcile_HoldsADeletedWorkerUntilWaitingSavesNothing(t *testing.T) {
-	for name, release := range map[string]func(*fixture){
+// newHostFixture is like newFixture for a worker on an existing host.
+func newHostFixture(t *testing.T) *fixture {
+	t.Helper()
+	f := newFixture(t)
+	f.node.Spec.ProviderID = "k3s-ssh://" + f.node.Name
+	require.NoError(t, env.Client.Update(t.Context(), f.node))
+	f.machine.Spec.ProviderID = f.node.Spec.ProviderID
+	f.machine.Spec.InfrastructureRef.APIGroup = infrav1.GroupVersion.Group
+	f.machine.Spec.InfrastructureRef.Kind = infrav1.MachineKind
+	require.NoError(t, env.Client.Update(t.Context(), f.machine))
+	return f
+}
+
+func (f *fixture) stopKubelet() {
+	f.updateStatus(f.node, func() { f.node.Status.Conditions[0].Status = corev1.ConditionUnknown })
+}
+
+// exemptions returns the events that end the wait with every infrastructure provider.
+func exemptions() map[string]func(*fixture) {
+	return map[string]func(*fixture){
 		"consent":                   func(f *fixture) { f.annotate(controlplanev1.DeleteLocalVolumesAnnotation, "true") },
 		"the protection is removed": func(f *fixture) { f.annotate(controlplanev1.ProtectLocalVolumesAnnotation, "false") },
 		"a requested remediation":   func(f *fixture) { f.annotate(clusterv1.RemediateMachineAnnotation, "") },
 		"the claim is deleted":      func(f *fixture) { f.updateStatus(f.volume, func() { f.volume.Status.Phase = corev1.VolumeReleased }) },
 		"the Cluster is deleted":    func(f *fixture) { f.delete(f.cluster) },
 		"the Node is gone":          func(f *fixture) { f.delete(f.node) },
-		"the Node is unreachable": func(f *fixture) {
-			f.updateStatus(f.node, func() { f.node.Status.Conditions[0].Status = corev1.ConditionUnknown })
-		},
 		"a failed health check": func(f *fixture) {
 			f.updateStatus(f.machine, func() {
 				conditions.Set(f.machine, metav1.Condition{Type: clusterv1.MachineHealthCheckSucceededCondition, Status: metav1.ConditionFalse, Reason: "Test"})
 			})
 		},
-	} {
+	}
+}
+
+func TestReconcile_HoldsADeletedWorkerUntilWaitingSavesNothing(t *testing.T) {
+	releases := exemptions()
+	releases["the Node is unreachable"] = (*fixture).stopKubelet
+	for name, release := range releases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			f := newFixture(t)
@@ -122,6 +144,39 @@ func TestReconcile_HoldsADeletedWorkerUntilWaitingSavesNothing(t *testing.T) {
 			assert.False(t, conditions.Has(f.machine, controlplanev1.MachineWaitingForConsentCondition))
 		})
 	}
+}
+
+// The user reboots the host, or stops K3s to copy a volume. The provider erases an existing host whenever it can log in again.
+func TestReconcile_HoldsAnExistingHostWhileItsNodeIsUnreachable(t *testing.T) {
+	for name, release := range exemptions() {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			f := newHostFixture(t)
+			require.True(t, f.hasHook())
+			f.delete(f.machine)
+			require.True(t, f.hasHook())
+
+			f.stopKubelet()
+			require.True(t, f.hasHook(), "the hook was removed without consent")
+			assert.Contains(t, conditions.GetMessage(f.machine, controlplanev1.MachineWaitingForConsentCondition),
+				"kubectl annotate machine w -n "+f.machine.Namespace+" controlplane.cluster.x-k8s.io/k3s-delete-local-volumes=true")
+
+			release(f)
+			assert.False(t, f.hasHook())
+		})
+	}
+}
+
+func TestReconcile_HoldsAnExistingHostWhoseMachineHasLostItsStatus(t *testing.T) {
+	f := newHostFixture(t)
+	require.True(t, f.hasHook())
+	f.updateStatus(f.machine, func() { f.machine.Status = clusterv1.MachineStatus{Phase: string(clusterv1.MachinePhasePending)} })
+	f.delete(f.machine)
+	require.True(t, f.hasHook())
+	assert.Equal(t, controlplanev1.LocalVolumesReason, conditions.GetReason(f.machine, controlplanev1.MachineWaitingForConsentCondition))
+
+	f.delete(f.node)
+	assert.False(t, f.hasHook())
 }
 
 func TestReconcile_HoldsADeletedWorkerWhileTheClusterIsUnreachable(t *testing.T) {
