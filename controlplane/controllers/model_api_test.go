@@ -19,6 +19,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/token"
 )
@@ -117,6 +118,10 @@ func (a *modelAPI) Apply(_ context.Context, object runtime.ApplyConfiguration, _
 	machine.CreationTimestamp, machine.Spec.FailureDomain = metav1.NewTime(m.now), m.place(machine.Spec.FailureDomain)
 	if machine.Annotations == nil {
 		machine.Annotations = map[string]string{}
+	}
+	if m.existingHosts {
+		machine.Spec.InfrastructureRef.Kind = infrav1.MachineKind
+		machine.Annotations[controlplanev1.ProtectLocalVolumesAnnotation] = "true"
 	}
 	server := &modelServer{name: machine.Name, machine: machine, config: a.newConfig, defect: m.brokenVersions[machine.Spec.Version]}
 	server.createdUnchecked = !m.connected()
@@ -232,6 +237,7 @@ func (d modelDeleter) Delete(_ context.Context, object client.Object, _ ...clien
 		m.checkDisruption(server)
 		m.checkDeletion(server)
 	default:
+		m.checkConsent(server)
 		m.checkRolloutDeletion(server)
 		m.checkDisruption(nil)
 		m.checkSpreadAfterScaleDown(server)

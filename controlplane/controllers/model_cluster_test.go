@@ -64,6 +64,9 @@ type model struct {
 	// withoutProbes reports whether the operator must infer the health of etcd from the Nodes.
 	withoutProbes bool
 
+	// existingHosts reports whether the servers run on existing hosts, and have protected local volumes.
+	existingHosts bool
+
 	// pki is nil in a cluster whose CAs are never rotated.
 	pki *modelPKI
 	// tokens is nil in a cluster whose tokens are never rotated. Otherwise pki is set too.
@@ -120,6 +123,10 @@ type modelServer struct {
 	kubeletBackAt time.Time
 	cutOffUntil   time.Time
 	switchedOff   bool
+	// stoppingUntil is the time until which K3s has closed its own port, but not etcd's.
+	stoppingUntil time.Time
+	// hasVolume reports whether a local volume is bound to the server's Node.
+	hasVolume bool
 	// peers are the servers whose addresses are in the bootstrap data.
 	peers []*modelServer
 	// disk counts the replacements of the server's disk.
@@ -210,6 +217,9 @@ func newModel(seed int) *model {
 	if isUpdatedInPlace(seed) {
 		m.addUpdateFaults()
 	}
+	if seed%existingHostsEvery == existingHostsEvery/2 {
+		m.useExistingHosts()
+	}
 	return m
 }
 
@@ -244,6 +254,7 @@ func (m *model) record() *initialization.Record {
 func (m *model) step() {
 	m.now = m.now.Add(modelStep)
 	m.stepK3s()
+	m.stepVolumes()
 	m.stepClusterAPI()
 	m.stepController()
 	m.checkTokens()

@@ -40,6 +40,8 @@ type modelNode struct {
 	// address is set only in a cluster with real CAs or node tasks, and version only in one with in-place updates.
 	address netip.Addr
 	version string
+	// created is set only on existing hosts.
+	created time.Time
 	// placeholder reports whether the Node was created for an etcd member that has none.
 	placeholder bool
 
@@ -226,6 +228,9 @@ func (m *model) registerNode(s *modelServer) {
 		s.node.member = s.memberName()
 	case s.node == nil && !s.registered && m.now.Sub(s.memberSince) >= kubeletAfter:
 		s.node, s.registered = &modelNode{name: s.name}, true
+		if m.existingHosts {
+			s.node.created = m.now
+		}
 		if m.runsTasks() || m.pki != nil {
 			m.addresses++
 			s.node.address = netip.AddrFrom4([4]byte{192, 0, 2, byte(m.addresses)}) //nolint:gosec // a cluster has few Nodes

@@ -34,6 +34,9 @@ func (w modelWorkload) ProbeMembers(_ context.Context, members []k3s.Member, sup
 		switch {
 		case m.runs(s) && s.defect == runsOnlyEtcd && supervisors[s.memberName()] != "":
 			result.EtcdOnly = true
+		case m.runs(s) && m.now.Before(s.stoppingUntil) && supervisors[s.memberName()] != "":
+			result.EtcdOnly = true
+			m.noteIf(s.machine != nil && s.machine.Spec.Version != m.controlPlane.Spec.Version, outdatedServerProbedInRestart)
 		case m.runs(s):
 			result.State = etcdprobe.Healthy
 		case m.isCutOff(s):

@@ -160,11 +160,13 @@ func (m *model) copyToMachineStatus(s *modelServer) {
 	}
 }
 
-// syncAnnotations applies the desired annotations of a Machine. Server-side apply also removes skip-remediation.
+// syncAnnotations applies the desired annotations of a Machine. Server-side apply also removes skip-remediation and the record
+// of a failed start.
 func (m *model) syncAnnotations(machine *clusterv1.Machine, desired map[string]string) {
 	const skip = clusterv1.MachineSkipRemediationAnnotation
 	before := machine.Annotations[skip]
 	delete(machine.Annotations, skip)
+	delete(machine.Annotations, controlplanev1.FailedStartAnnotation)
 	if maps.Copy(machine.Annotations, desired); before != desired[skip] {
 		m.recordWrite("sets skip-remediation of Machine %s to %q", machine.Name, desired[skip])
 	}

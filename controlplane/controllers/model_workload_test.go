@@ -12,7 +12,6 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
-	"github.com/capk3s/capk3s/internal/localvolume"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/snapshot"
 )
@@ -53,11 +52,6 @@ func (w modelWorkload) ClusterUID(context.Context) (types.UID, error) { return w
 
 // DeleteEtcdProxy finds no proxy, because no simulated cluster was created by cluster-api-k3s.
 func (w modelWorkload) DeleteEtcdProxy(context.Context) error { return w.reach() }
-
-// LocalVolumes finds none, because no simulated cluster has workloads.
-func (w modelWorkload) LocalVolumes(context.Context) ([]localvolume.Volume, error) {
-	return nil, w.request()
-}
 
 func (w modelWorkload) EtcdLeaseHolder(context.Context) (string, error) {
 	if err := w.request(); err != nil {
@@ -191,6 +185,7 @@ func nodeObjects(nodes []modelNode) []corev1.Node {
 
 func (n *modelNode) writeTo(node *corev1.Node) {
 	node.Name, node.Spec.ProviderID = n.name, "sandbox:///"+n.name
+	node.CreationTimestamp = metav1.NewTime(n.created)
 	node.Status.NodeInfo.KubeletVersion = n.version
 	node.Labels, node.Annotations = map[string]string{k3s.ControlPlaneLabel: "true"}, map[string]string{}
 	for _, c := range []struct {
