@@ -144,7 +144,9 @@ func TestSimulate_KeepsAnUnreachableHostUntilConsent(t *testing.T) {
 }
 
 func TestSimulate_KeepsAnOldServerThatRestartsDuringAnUpdateInPlace(t *testing.T) {
-	c := startOnExistingHosts(t, func(m *model) { m.useInPlaceUpdates(controlplanev1.InPlaceSpec{Fallback: controlplanev1.FallbackNever}) })
+	c := startOnExistingHosts(t, func(m *model) {
+		m.useInPlaceUpdates(controlplanev1.InPlaceSpec{Fallback: controlplanev1.FallbackNever})
+	})
 	initial := slices.Clone(c.servers)
 	for _, s := range initial {
 		// The fallback alone must keep the server.
