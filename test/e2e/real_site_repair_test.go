@@ -3,11 +3,15 @@
 package e2e
 
 import (
+	"context"
+	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
@@ -66,6 +70,24 @@ kubectl wait --for=condition=WaitingForConsent machine ` + worker + ` --timeout=
 		c.inWorkload("delete pvc pi4")
 		c.runWriters("pi4")
 	})
+	c.scenario(t, "a stopped worker still waits for consent", func() {
+		worker, data := machineOf("pi4"), c.volumeData("pi4")
+		node := getNamed(c.cluster, worker, &clusterv1.Machine{}).Status.NodeRef.Name
+		replaces("pi4", func() {
+			c.runAsUser("kubectl delete machine --wait=false " + worker)
+			c.awaitNewHold(worker)
+			c.runOn("host-4", "systemctl stop k3s-agent")
+			c.inWorkload("wait --for=condition=Ready=Unknown node " + node + " --timeout=5m")
+			held := c.awaitNewHold(worker)
+			assert.Contains(c.t, held.Annotations, controlplanev1.LocalVolumesHookAnnotation)
+			assert.Equal(c.t, data, c.volumeData("pi4"))
+			_, command, found := strings.Cut(conditions.GetMessage(held, controlplanev1.MachineWaitingForConsentCondition), "accept the loss with: ")
+			require.True(c.t, found)
+			c.runAsUser(command)
+		})
+		c.inWorkload("delete pod,pvc pi4 --ignore-not-found")
+		c.runWriters("pi4")
+	})
 	c.scenario(t, "reboot", func() {
 		machines, data, steps := c.machineUIDs(), c.volumeData("pi1"), readSection(c.t, hostOperations, "Reboot a host").sh
 		c.inWorkload("delete pod pi1") // A drain does not evict a Pod without a controller.
@@ -111,6 +133,27 @@ kubectl wait --for=condition=WaitingForConsent machine ` + worker + ` --timeout=
 		c.remove()
 		c.requirePristine("host-1", "host-4")
 	})
+}
+
+// awaitNewHold returns a deleted worker's Machine once the operator has checked its volumes again, and still holds it. It removes the
+// condition first, because an unchanged hold causes no write.
+func (c *siteCluster) awaitNewHold(worker string) *clusterv1.Machine {
+	c.t.Helper()
+	const waiting = controlplanev1.MachineWaitingForConsentCondition
+	c.eventually("the removal of the condition "+waiting, func(ctx context.Context) error {
+		machine := getNamed(c.cluster, worker, &clusterv1.Machine{})
+		conditions.Delete(machine, waiting)
+		return c.at.Client.Status().Update(ctx, machine)
+	})
+	var machine *clusterv1.Machine
+	c.eventually("the hold on the volumes of "+worker, func(context.Context) error {
+		machine = getNamed(c.cluster, worker, &clusterv1.Machine{})
+		if reason := conditions.GetReason(machine, waiting); reason != controlplanev1.LocalVolumesReason {
+			return fmt.Errorf("the reason is %q", reason)
+		}
+		return nil
+	})
+	return machine
 }
 
 // trustHost replaces the key of an address in the user's known_hosts.
