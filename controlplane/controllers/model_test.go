@@ -92,7 +92,7 @@ var situations = []situation{
 	datastoreServerDeleted, datastoreOutlivedServers,
 	placedAmongUnevenDomains, removedAmongUnevenDomains,
 	replacedAfterRestore, revertedAfterRestore, voterWithoutNode, restoreOverHeldServers, restoreWaitsForHeldServer,
-	failureBeforeNodeShowsIt, staleNodesOfCutOffServer,
+	failureBeforeNodeShowsIt, staleNodesOfCutOffServer, heldHostUnreachable, outdatedServerProbedInRestart,
 }
 
 // TestDecide_KeepsSimulatedClustersAlive injects random faults into simulated clusters; [parseSeeds] lists the environment
@@ -247,6 +247,9 @@ func (m *model) settle() {
 			continue
 		}
 		since = m.now
+		if m.existingHosts && m.chance(10) {
+			m.consent()
+		}
 		if m.chance(100) {
 			m.followAdvice()
 		}
