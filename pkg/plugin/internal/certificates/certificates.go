@@ -67,6 +67,9 @@ func rotateCertificates(ctx context.Context, s *target.Scope, now time.Time) (*o
 	case why != "":
 		return nil, fmt.Errorf("nothing was changed. The certificate authorities of Cluster %s cannot be rotated: %s", s.Cluster.Name, why)
 	}
+	if command, managesItself := s.BackupCommand(ctx); managesItself {
+		result.Note += "\nCreate a new backup after the rollout, because older backup files lack the new certificate authorities: " + command
+	}
 	return result, output.Patch(ctx, s.Client, cp.Object, result, func() { *cp.RotateCAsAfter = after })
 }
 

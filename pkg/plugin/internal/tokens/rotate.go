@@ -111,12 +111,14 @@ func runRotation(ctx context.Context, c *cli.Env, cmd *cobra.Command, f *rotateF
 			return err
 		}
 	}
+	backupCommand, _ := s.BackupCommand(ctx)
 	var tracker *rotationTracker
 	if request, found := rotationInProgress(s); found {
 		tracker = followingTracker(s, request)
 	} else if tracker, err = requestRotation(ctx, s); err != nil {
 		return err
 	}
+	tracker.backupCommand = backupCommand
 	if c.Output != cli.JSON {
 		if err := tracker.printRequest(c.Out); err != nil {
 			return err

@@ -84,6 +84,9 @@ type rotationTracker struct {
 	printedStep  int
 	printedWaits []string
 
+	// backupCommand is the command that creates a new backup.
+	backupCommand string
+
 	result rotationResult
 }
 
@@ -149,7 +152,8 @@ func (t *rotationTracker) follow(ctx context.Context, out io.Writer, f *rotateFl
 }
 
 func (t *rotationTracker) unfinishedAdvice() string {
-	advice := "The rotation continues in the background. Create a new backup when it is complete. To see its progress, run: " + t.Command("status")
+	advice := "The rotation continues in the background. To see its progress, run: " + t.Command("status") +
+		"\nCreate a new backup when it is complete: " + t.backupCommand
 	if t.result.Phase == "" || target.IsCancelable(t.result.Phase) {
 		advice += fmt.Sprintf("\nTo cancel it before the phase %s, run: %s", controlplanev1.TokenRotationReencrypting, removeRequestCommand(t.Scope))
 	}
@@ -193,7 +197,7 @@ func (t *rotationTracker) update() {
 	switch result.Phase {
 	case controlplanev1.TokenRotationCompleted:
 		result.Result, result.Message = string(result.Phase), fmt.Sprintf("Rotated the tokens of Cluster %s/%s", t.Cluster.Namespace, t.Cluster.Name)
-		result.Advice = "Create a new backup, because older backup files lack the new tokens: " + t.Command("backup")
+		result.Advice = "Create a new backup, because older backup files lack the new tokens: " + t.backupCommand
 	case controlplanev1.TokenRotationCanceled, controlplanev1.TokenRotationRefused:
 		result.Result, result.Message = string(result.Phase), cmp.Or(result.Message, "The tokens were not rotated")
 	default:

@@ -156,6 +156,9 @@ func planClusterUpgrade(ctx context.Context, m *target.Management, key client.Ob
 			plan.State = upgradeDone
 			return plan
 		}
+		if command, managesItself := s.BackupCommand(ctx); managesItself {
+			plan.backupCommand = command
+		}
 		if *steps[0][0].version == version {
 			plan.State, plan.Message = upgradeRunning, cmp.Or(updateProgress(s), waitsFor)
 		} else {
@@ -323,6 +326,9 @@ func upgradeCluster(ctx context.Context, m *target.Management, c *clusterUpgrade
 	switch {
 	case err == nil:
 		c.State = upgradeDone
+		if c.backupCommand != "" {
+			c.Advice = fmt.Sprintf("Create a new backup of Cluster %s, because older backup files have the previous version: %s", key, c.backupCommand)
+		}
 	case refusal.In(err) != nil:
 		c.markRefused(refusal.In(err), started || len(upgraded) > 0)
 	case isTerminal(err):

@@ -57,6 +57,12 @@ type clusterUpgrade struct {
 
 	// Warnings lists the settings that may not work in the new version, its known faults and changes, and the volumes that the upgrade deletes.
 	Warnings []string `json:"warnings,omitempty"`
+
+	// Advice tells the user what to do next. It is set after the upgrade of a cluster that manages itself.
+	Advice string `json:"advice,omitempty"`
+
+	// backupCommand creates a new backup of a cluster that manages itself. It is empty for other clusters.
+	backupCommand string
 }
 
 // Text implements [cli.TextPrinter].
@@ -73,6 +79,9 @@ func (u *fleetUpgrade) Text(w io.Writer) error {
 	for _, c := range u.Clusters {
 		for _, warning := range c.Warnings {
 			output.Row(table, "Warning: "+c.Namespace+"/"+c.Cluster+": "+warning+".")
+		}
+		if c.Advice != "" {
+			output.Row(table, c.Advice)
 		}
 	}
 	return table.Flush()
