@@ -16,8 +16,12 @@ import (
 	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/spec/encryption"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 )
+
+const unencryptedWarning = "This cluster manages itself and does not encrypt Secrets, so its snapshots are as secret as its keys. To enable encryption, see " +
+	"https://github.com/capk3s/capk3s/blob/main/docs/SECURITY.md#encrypt-the-secrets-of-an-existing-cluster"
 
 // status is the result of "status": a summary of a control plane.
 type status struct {
@@ -41,6 +45,9 @@ type status struct {
 
 	// RolloutStopped says why an in-place rollout needs the user's attention. It is omitted otherwise.
 	RolloutStopped string `json:"rolloutStopped,omitempty"`
+
+	// Warnings lists the risks that no condition reports. It is omitted if there are none.
+	Warnings []string `json:"warnings,omitempty"`
 
 	// Token is the control plane's status.token: the creation time of the join tokens, and their running or most recent rotation.
 	Token controlplanev1.TokenStatus `json:"token,omitzero"`
@@ -96,7 +103,8 @@ never the data.
 The leader, size, quota and alarms of etcd are read from its members (in JSON: "etcd.database"). That needs the CA Secrets and a
 route to the control plane endpoint. Without them, the command prints the cause and still shows everything else.
 
-If an in-place rollout has stopped, the reason is printed above the tables (in JSON: "rolloutStopped").
+If an in-place rollout has stopped, the reason is printed above the tables (in JSON: "rolloutStopped"). So is a warning
+if the cluster manages itself and does not encrypt Secrets, because its snapshots then contain its keys (in JSON: "warnings").
 
 For a hosted control plane, the command shows the datastore and the Pods instead of Machines and etcd (in JSON: "hosted"). It
 also reports lost data, and a control plane that the operator does not reconcile.
@@ -131,6 +139,9 @@ func readStatus(ctx context.Context, s *target.Scope, now time.Time) (*status, e
 	}
 	if cp.RotateTokensAfter.After(now) {
 		result.RotateTokensAfter = cp.RotateTokensAfter
+	}
+	if !encryption.Enabled(s.ControlPlane.ServerSpec()) && s.ManagesItself(ctx) {
+		result.Warnings = append(result.Warnings, unencryptedWarning)
 	}
 	return result, nil
 }

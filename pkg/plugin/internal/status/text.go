@@ -41,6 +41,9 @@ func (s *status) Text(w io.Writer) error {
 	if s.RolloutStopped != "" {
 		fmt.Fprintf(t, "Rollout stopped:\t%s\n", s.RolloutStopped)
 	}
+	for _, warning := range s.Warnings {
+		fmt.Fprintf(t, "Warning:\t%s\n", warning)
+	}
 	// Until the control plane is initialized, several conditions carry the same message. Print that message once, above the
 	// tables.
 	if c := meta.FindStatusCondition(s.Conditions, controlplanev1.InitializedCondition); c != nil && c.Status != metav1.ConditionTrue {
