@@ -70,9 +70,12 @@ func privateKeyForms(text []byte) (forms []string) {
 func (c *upCluster) keysIn(snapshot []byte) (names []string) {
 	c.t.Helper()
 	require.False(c.t, bytes.HasPrefix(snapshot, []byte("PK\x03\x04")), "a compressed snapshot cannot be searched")
-	isInSnapshot := func(form string) bool { return bytes.Contains(snapshot, []byte(form)) }
+	contains := func(text string) bool { return bytes.Contains(snapshot, []byte(text)) }
+	reveals := func(form string) bool {
+		return contains(form) || slices.ContainsFunc(secretscan.InBase64(form), contains)
+	}
 	for name, forms := range c.keyForms() {
-		if slices.ContainsFunc(forms, func(form string) bool { return slices.ContainsFunc(append(secretscan.InBase64(form), form), isInSnapshot) }) {
+		if slices.ContainsFunc(forms, reveals) {
 			names = append(names, name)
 		}
 	}
