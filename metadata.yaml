@@ -35,3 +35,6 @@ releaseSeries:
 - major: 0
   minor: 9
   contract: v1beta2
+- major: 0
+  minor: 10
+  contract: v1beta2

@@ -26,6 +26,7 @@ func All() []Release {
 		{Version: "v0.6.1", Commit: "b49a01661a2cc7e581c7ac3ec279a7cbd3cf2c6f", APIVersion: "v1beta4"},
 		{Version: "v0.7.0", Commit: "9f579475662ff55e11494c5b4b7b6c0fbdc1e883", APIVersion: "v1beta4"},
 		{Version: "v0.8.0", Commit: "d2801b492eca9b81100d82ea1268d583ba8fd382", APIVersion: "v1beta4"},
+		{Version: "v0.9.0", Commit: "f3d6773c45865e6feaaa50715bcb3fd29cd4c67e", APIVersion: "v1beta4"},
 	}
 }
 
