@@ -41,6 +41,8 @@ require_cgroup_v2() {
 
 # require_free_port tcp|udp PORT
 require_free_port() {
+	# A K3s that is about to be replaced has the port itself.
+	[ -z "$(first_service)" ] || return 0
 	# In these files, a socket that waits for peers has the remote port 0.
 	! cat "/proc/net/$1" "/proc/net/${1}6" 2>/dev/null | grep -Eq "^ *[0-9]+: [0-9A-F]+:$(printf %04X "$2") [0-9A-F]+:0000 " ||
 		fail "port $2/$1 is in use, and K3s needs it. Stop the program that this command names: ss -lnp sport = :$2"

@@ -39,6 +39,11 @@ func Inspect(host *infrav1.KThreesSSHHost, now time.Time) string {
 	return script("none", append([]string{"inspect"}, requirements(host, now)...)...)
 }
 
+// CheckFit runs the checks of [Inspect] that also apply to a host in use.
+func CheckFit(host *infrav1.KThreesSSHHost, now time.Time) string {
+	return script("none", append([]string{"require_fit"}, requirements(host, now)...)...)
+}
+
 // Check runs further checks, which may use the functions of package hostscript.
 func Check(checks string) string { return script("none", "true") + "\n" + checks }
 

@@ -12,6 +12,7 @@ import (
 func TestScripts_PassShellcheck(t *testing.T) {
 	programs.Skip(t, programs.Installed("shellcheck"))
 	taskhost.Shellcheck(t, Cleanup("id"))
+	taskhost.Shellcheck(t, SetAside("id"))
 }
 
 func TestParseReport_RefusesAnIncompleteReport(t *testing.T) {

@@ -40,12 +40,18 @@ is_running() {
 	[ -e "$job/lock" ] && ! flock -n "$job/lock" true 2>/dev/null && [ -e "$job/lock" ]
 }
 
-# inspect EARLIEST-TIME LATEST-TIME NODE-IP... checks a host that has no claim.
+# inspect ARGUMENTS-OF-REQUIRE-FIT... checks a host that has no claim.
 inspect() {
 	[ ! -e "$state/machine" ] || return 0
 	require_tools
-	[ -d /run/systemd/system ] || command -v rc-service >/dev/null || fail "the host is refused, because it has neither systemd nor OpenRC"
 	require_unused
+	require_fit "$@"
+}
+
+# require_fit EARLIEST-TIME LATEST-TIME NODE-IP... checks that a host can run K3s, whether or not it is in use.
+require_fit() {
+	require_tools
+	[ -d /run/systemd/system ] || command -v rc-service >/dev/null || fail "the host is refused, because it has neither systemd nor OpenRC"
 	require_cgroups
 	require_clock "$1"
 	require_clock_before "$2"

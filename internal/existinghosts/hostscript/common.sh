@@ -26,6 +26,11 @@ run=/run/cluster-api-k3s
 sentinel=/run/cluster-api/bootstrap-success.complete
 units=/etc/systemd/system
 
+# These exist during a recovery of "clusterctl k3s up": the previous server, and the claims of the servers that were to replace it.
+previous=/var/lib/cluster-api-k3s-up/previous
+# shellcheck disable=SC2034 # Not every script uses it.
+attempts=/var/lib/cluster-api-k3s-up/attempts
+
 list_directories() {
 	directories="/etc/rancher/k3s /etc/rancher/node /etc/cluster-api/k3s /var/lib/rancher/k3s $data /var/lib/kubelet $units/k3s.service.d $units/k3s-agent.service.d"
 }
@@ -77,11 +82,12 @@ commit_claim() {
 	write_durably machine "$machine"
 }
 
-# write_durably NAME TEXT creates a file of the state. After a power failure, it exists only if all earlier writes do.
+# write_durably NAME TEXT [DIRECTORY] creates a file, by default of the state. After a power failure, it exists only if all earlier
+# writes do.
 write_durably() {
-	printf '%s\n' "$2" >"$state/$1.new"
+	printf '%s\n' "$2" >"${3:-$state}/$1.new"
 	sync
-	mv "$state/$1.new" "$state/$1"
+	mv "${3:-$state}/$1.new" "${3:-$state}/$1"
 	sync
 }
 
@@ -109,9 +115,10 @@ unescape() {
 	printf %b "$(printf %s "$1" | sed 's/\\/\\0/g')"
 }
 
-# with_mounts DIRECTORIES COMMAND... runs a command, and appends the mount points below the directories to its arguments.
+# with_mounts DIRECTORIES COMMAND... runs a command, and appends the mount points below the directories to its arguments. The data of
+# a previous server counts as mounted, so that no cleanup erases it.
 with_mounts() {
-	escaped=$(mounts_below "$1")
+	escaped=$(cat "$previous/kept" 2>/dev/null || true; mounts_below "$1")
 	shift
 	set -f
 	for point in $escaped; do

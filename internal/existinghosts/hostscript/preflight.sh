@@ -8,6 +8,8 @@ require_tools() {
 }
 
 require_unused() {
+	[ ! -e "$previous" ] || grep -qsxF "$machine" "$attempts" ||
+		fail "the host is refused, because it has the data that a recovery has set aside. Finish or cancel that recovery with clusterctl k3s up"
 	trace=$(first_trace)
 	[ -z "$trace" ] || fail "the host is refused, because it has the file $trace. Uninstall K3s and delete its files, or remove the host from the pool"
 }
