@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"io"
-	"regexp"
 	"strings"
 	"time"
 
@@ -24,6 +23,7 @@ const sudoCommand = `cat | sh -c 'exec 3<&0 </dev/null; sudo -n sh /proc/$$/fd/3
 type Connection struct {
 	target *Target
 	client *ssh.Client
+	conn   *limitedConn
 	cancel context.CancelFunc
 }
 
@@ -48,57 +48,34 @@ func (c *Connection) runScript(command, script string) (string, *refusal.Error) 
 	defer deadline.Stop()
 	// The shell reads a compound command to its end before it runs any part, so a truncated script does nothing. Unlike an argument, the
 	// standard input does not appear in the process list.
-	return c.execute(command, strings.NewReader("{\n"+script+"\n} </dev/null\n"), script)
-}
-
-var plainPath = regexp.MustCompile(`^/[a-zA-Z0-9/._-]+$`)
-
-// Upload writes a file that only root can read, into an existing directory. It has no time limit while the host accepts data. A file
-// can be incomplete without an error, so verify it.
-func (c *Connection) Upload(path string, content io.Reader) *refusal.Error {
-	if !plainPath.MatchString(path) {
-		return refusal.New(infrav1.UnsupportedReason, "The path %q has characters that a shell would interpret", path)
+	var output strings.Builder
+	if refused := c.execute(command, strings.NewReader("{\n"+script+"\n} </dev/null\n"), &output, script); refused != nil {
+		return "", refused
 	}
-	command := `sh -c 'umask 077; cat >` + path + `'`
-	if c.target.user != "root" {
-		command = `cat | sh -c 'exec 3<&0 </dev/null; sudo -n sh -c "umask 077; cat /proc/$$/fd/3 >` + path + `"; exit $?'`
-	}
-	deadline := time.AfterFunc(scriptTimeout, c.cancel)
-	defer deadline.Stop()
-	_, refused := c.execute(command, extendingReader{content, deadline}, "")
-	return refused
+	return output.String(), nil
 }
 
-// extendingReader postpones a deadline at each read.
-type extendingReader struct {
-	reader   io.Reader
-	deadline *time.Timer
-}
-
-// Read implements [io.Reader].
-func (r extendingReader) Read(p []byte) (int, error) {
-	r.deadline.Reset(scriptTimeout)
-	return r.reader.Read(p)
-}
-
-// execute quotes no part of secret in its errors.
-func (c *Connection) execute(command string, stdin io.Reader, secret string) (string, *refusal.Error) {
+// execute quotes no part of secret in its errors. It quotes the standard output only if that is a [strings.Builder].
+func (c *Connection) execute(command string, stdin io.Reader, stdout io.Writer, secret string) *refusal.Error {
 	t := c.target
 	session, err := c.client.NewSession()
 	if err != nil {
-		return "", t.unreachable("the host did not open a session")
+		return t.unreachable("the host did not open a session")
 	}
 	defer session.Close()
 	var stderr bytes.Buffer
-	session.Stdin, session.Stderr = stdin, &stderr
-	output, err := session.Output(command)
+	session.Stdin, session.Stdout, session.Stderr = stdin, stdout, &stderr
+	err = session.Run(command)
 	if exit, found := errors.AsType[*ssh.ExitError](err); found {
-		said := cmp.Or(lastWords(stderr.String(), secret), lastWords(string(output), secret))
-		return "", refusal.New(infrav1.LoginFailedReason, "The shell of user %s ended with status %d on %s%s. The user needs a shell and a password "+
+		said := lastWords(stderr.String(), secret)
+		if output, isText := stdout.(*strings.Builder); isText {
+			said = cmp.Or(said, lastWords(output.String(), secret))
+		}
+		return refusal.New(infrav1.LoginFailedReason, "The shell of user %s ended with status %d on %s%s. The user needs a shell and a password "+
 			"that has not expired. Unless it is root, it also needs sudo without a password or a terminal", t.user, exit.ExitStatus(), t.hostPort, said)
 	}
 	if err != nil {
-		return "", t.unreachable("the session was interrupted, timed out or sent too much output")
+		return t.unreachable("the session was interrupted, timed out or sent too much output")
 	}
-	return string(output), nil
+	return nil
 }

@@ -9,6 +9,7 @@ import (
 	"net"
 	"net/url"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/crypto/ssh"
@@ -113,12 +114,14 @@ func (t *Target) connect(ctx context.Context, limit int64) (*Connection, *refusa
 		return nil, t.unreachable(err.Error())
 	}
 	context.AfterFunc(ctx, func() { _ = conn.Close() })
-	client, refused := t.login(limitedConn{Conn: conn, reader: io.LimitReader(conn, limit)})
+	limited := &limitedConn{Conn: conn}
+	limited.remaining.Store(limit)
+	client, refused := t.login(limited)
 	if refused != nil {
 		cancel()
 		return nil, refused
 	}
-	return &Connection{target: t, client: client, cancel: cancel}, nil
+	return &Connection{target: t, client: client, conn: limited, cancel: cancel}, nil
 }
 
 func (t *Target) login(conn net.Conn) (*ssh.Client, *refusal.Error) {
@@ -163,10 +166,15 @@ func (t *Target) untrusted(cause string) *refusal.Error {
 		t.hostPort, cause, t.knownHosts)
 }
 
+// limitedConn ends when it has received the remaining bytes.
 type limitedConn struct {
 	net.Conn
-	reader io.Reader
+	remaining atomic.Int64
 }
 
 // Read implements [io.Reader].
-func (c limitedConn) Read(p []byte) (int, error) { return c.reader.Read(p) }
+func (c *limitedConn) Read(p []byte) (int, error) {
+	n, err := io.LimitReader(c.Conn, c.remaining.Load()).Read(p)
+	c.remaining.Add(-int64(n))
+	return n, err
+}
