@@ -8,11 +8,13 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"github.com/capk3s/capk3s/test/quickstart"
 )
 
-// testFirstCluster runs the commands of docs/first-cluster.md in a clean clone, and compares their output with the page.
+// testFirstCluster runs the commands of docs/first-cluster.md in a clean clone, and compares their output with the page. It then
+// loses all servers, and follows the advice of "up".
 func (s *dockerSuite) testFirstCluster(t *testing.T) {
 	c := s.prepareUp(t, 3)
 	steps, sshConfig := quickstart.FirstClusterSteps(t)
@@ -33,8 +35,37 @@ func (s *dockerSuite) testFirstCluster(t *testing.T) {
 		}
 	}
 	c.version = s.current
-	c.awaitSpec(clusterSpec{Servers: 3, Version: s.current})
-	assert.Equal(t, "3\n", c.run("ls lab-*.age | wc -l"), "the backups before and after the creation, and the one after the upgrade")
-	c.requireRemoved("host-1", "host-2", "host-3")
+	want := clusterSpec{Servers: 3, Version: s.current}
+	c.awaitSpec(want)
+	assert.Equal(t, "5\n", c.run("ls lab-*.age | wc -l"), "the first keys, and a backup with its snapshot after the creation and after the upgrade")
+	hosts := []string{"host-1", "host-2", "host-3"}
+	c.scenario(t, "no snapshot contains a key", func() { assert.Empty(c.t, c.keysIn(c.snapshotOf("host-1"))) })
+	c.testRestart(t, want)
+	c.testTokenRotation(t)
+	c.scenario(t, "the loss of all servers", func() {
+		c.mark("kept")
+		c.run("clusterctl k3s up lab")
+		c.mark("lost")
+		assert.Empty(c.t, c.keysIn(c.snapshotOf("host-2")))
+		token := c.tokenSecret().Data["value"]
+		for _, host := range hosts[1:] {
+			c.runOn(host, "systemctl kill --signal=KILL k3s; systemctl stop k3s")
+		}
+		c.awaitAdvice("K3s is stopped on pi2, pi3")
+		for _, host := range hosts[1:] {
+			c.runOn(host, "sh /var/lib/cluster-api-k3s/cleanup.sh --force; rm -r /var/lib/cluster-api-k3s-up")
+		}
+		c.awaitAdvice("etcd has no quorum")
+		c.runOn("host-1", "sh /var/lib/cluster-api-k3s/cleanup.sh --force; rm -r /var/lib/cluster-api-k3s-up")
+
+		// Only the newest two files remain.
+		c.run(`newest=$(ls lab-*.snapshot.age | tail -n 1); mkdir other; mv lab-*.age lab.kubeconfig lab.yaml other; mv other/"${newest%.snapshot.age}".* .`)
+		_, command, found := strings.Cut(c.awaitAdvice("The servers are lost"), "To recover the cluster, run: ")
+		require.True(c.t, found)
+		c.run(command)
+		c.requireRecovered(want, token)
+		assert.Empty(c.t, c.keysIn(c.snapshotOf("host-3")))
+	})
+	c.scenario(t, "down", func() { c.requireRemoved(hosts...) })
 	requireNoRequestForbidden(t, s.engine)
 }

@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"context"
 	"fmt"
 	"os"
 	"runtime"
@@ -102,28 +103,49 @@ func (c *upCluster) attach() {
 // testOperations runs what the providers do to their own cluster, all of which must keep its Machines.
 func (c *upCluster) testOperations(t *testing.T, s *dockerSuite, want *clusterSpec) {
 	machines := c.machineUIDs()
+	c.testRestart(t, *want)
+	s.upgradeScenario(t, c.dockerCluster, "upgrade", func() {
+		c.version, want.Version = s.current, s.current
+		assert.Contains(c.t, c.run("clusterctl k3s upgrade lab --version "+s.current), "clusterctl k3s up lab")
+		c.reconnect()
+		c.awaitSpec(*want)
+	})
+	c.testTokenRotation(t)
+	assert.Equal(t, machines, c.machineUIDs())
+}
+
+func (c *upCluster) testRestart(t *testing.T, want clusterSpec) {
 	c.scenario(t, "restart after the token Secret was deleted", func() {
 		token, runs := c.tokenSecret(), c.k3sRunsOn("host-1")
 		require.NoError(c.t, c.at.Client.Delete(c.t.Context(), token))
 		c.run("clusterctl rollout restart lab; clusterctl rollout status lab --timeout " + patience.String())
 		c.reconnect()
-		c.awaitSpec(*want)
+		c.awaitSpec(want)
 		assert.Equal(c.t, token.Data["value"], c.tokenSecret().Data["value"])
 		assert.NotEqual(c.t, runs, c.k3sRunsOn("host-1"))
 	})
-	s.upgradeScenario(t, c.dockerCluster, "upgrade", func() {
-		c.version, want.Version = s.current, s.current
-		c.run("clusterctl k3s upgrade lab --version " + s.current)
-		c.reconnect()
-		c.awaitSpec(*want)
-	})
+}
+
+func (c *upCluster) testTokenRotation(t *testing.T) {
 	c.scenario(t, "token rotation", func() {
 		previous := c.tokens()
 		c.rotateTokens()
 		assert.NotEqual(c.t, previous, c.tokens())
 		c.run("clusterctl k3s token verify lab")
 	})
-	assert.Equal(t, machines, c.machineUIDs())
+}
+
+// awaitAdvice returns the error of "up" without hosts, once it has a text. The servers need a while to notice a failure.
+func (c *upCluster) awaitAdvice(text string) (output string) {
+	c.t.Helper()
+	c.eventually("the advice "+text, func(context.Context) error {
+		output = c.run("clusterctl k3s up lab --dry-run || true")
+		if !strings.Contains(output, text) {
+			return fmt.Errorf("the command has printed: %s", output)
+		}
+		return nil
+	})
+	return output
 }
 
 func (c *upCluster) requireRemoved(hosts ...string) {
@@ -158,7 +180,7 @@ until kubectl --kubeconfig lab.kubeconfig get namespace capi-k3s-bootstrap-syste
 kill -s KILL -- -$!`)
 		c.interrupt(up, "Waiting for the providers", "Handing the cluster over", "Waiting for all hosts")
 		assert.Contains(c.t, c.run(up), "Snapshots stay on the servers")
-		assert.Equal(c.t, "2\n", c.run("ls lab-*.age | wc -l"))
+		assert.Equal(c.t, "3\n", c.run("ls lab-*.age | wc -l"))
 		c.attach()
 		c.awaitSpec(want)
 		assert.Equal(c.t, c.controlPlane().UID, metav1.GetControllerOf(c.tokenSecret()).UID)
@@ -166,29 +188,36 @@ kill -s KILL -- -$!`)
 	c.scenario(t, "the guards", func() {
 		assert.Contains(c.t, c.run("! kubectl delete cluster lab"), "manages itself")
 		assert.Contains(c.t, c.run("! kubectl delete kthreescontrolplanes --all"), "manages itself")
-		assert.Contains(c.t, c.run("! "+up+" --snapshot /etc/passwd --erase-hosts"), "a server responds")
+		assert.Contains(c.t, c.run("! "+up+" --snapshot lab-*.snapshot.age --erase-hosts"), "a server responds")
 	})
+	c.scenario(t, "a backup from cron while the providers are stopped", c.testScheduledBackup)
 	c.scenario(t, "a new worker", func() {
 		c.run("clusterctl k3s up lab --workers pi2")
 		want.Workers = 1
 		c.awaitSpec(want)
 	})
+	c.scenario(t, "a failed restore and its cancellation", func() { c.testCanceledRecovery(want) })
 	c.scenario(t, "recovery from a file on the same host", func() {
 		// The providers of the snapshot run on the worker.
 		c.run(`kubectl cordon --selector=node-role.kubernetes.io/etcd; kubectl delete pods --all-namespaces --selector=cluster.x-k8s.io/provider
 kubectl wait deployments --all-namespaces --selector=cluster.x-k8s.io/provider --for=condition=Available --timeout=5m`)
 		c.mark("kept")
+		c.run(saveAs("webhook.yaml", deadWebhook) + "kubectl apply -f webhook.yaml")
 		c.runOn("host-1", "k3s etcd-snapshot save --name=manual --etcd-snapshot-compress")
+		c.run("kubectl delete -f webhook.yaml")
 		c.run("docker exec host-1 sh -c 'cat /var/lib/rancher/k3s/server/db/snapshots/manual-*' >snapshot")
 		c.mark("lost")
 		token, worker := c.tokenSecret().Data["value"], c.onlyWorker().Spec.ProviderID
 		c.runOn("host-1", "systemctl stop k3s")
 
 		const recovery = up + " --workers pi2 --snapshot snapshot"
-		assert.Contains(c.t, c.run("! "+up), "does not respond")
+		assert.Contains(c.t, c.run("! "+up), "K3s is stopped on pi1")
 		assert.Contains(c.t, c.run("! "+recovery), "may be newer than the snapshot, including their volumes: pi1.")
-		c.interrupt(recovery+" --erase-hosts", "Wrote the cluster", "Stopping K3s", "Erasing", "Installing K3s", "Deleting the stale", "Starting K3s", "Handing the cluster over")
+		c.interrupt(recovery+" --erase-hosts", "Wrote the cluster", "Stopping K3s", "Setting the previous", "Removing the previous", "Installing K3s", "Deleting the stale",
+			"Starting K3s", "Handing the cluster over", "Erasing the previous")
+		c.run("kubectl delete -f webhook.yaml")
 		c.run(recovery + " --erase-hosts")
+		c.runOn("host-1", "! ls -d /var/lib/rancher/k3s/.capk3s-previous /var/lib/cluster-api-k3s-up/previous | grep .")
 		c.requireRecovered(want, token)
 		assert.Equal(c.t, worker, c.onlyWorker().Spec.ProviderID)
 
@@ -226,7 +255,7 @@ func (s *dockerSuite) testUpOnThreeHosts(t *testing.T) {
 	})
 	c.testOperations(t, s, &want)
 	c.scenario(t, "recovery from the bucket", func() {
-		c.run(up)
+		c.run("clusterctl k3s up lab")
 		c.mark("kept")
 		snapshot, token := c.saveSnapshot(), c.tokenSecret().Data["value"]
 		c.mark("lost")
@@ -234,12 +263,16 @@ func (s *dockerSuite) testUpOnThreeHosts(t *testing.T) {
 		c.docker("kill", "host-1")
 		c.runOn("host-2", "sh /var/lib/cluster-api-k3s/cleanup.sh --force; rm -r /var/lib/cluster-api-k3s-up")
 		c.runOn("host-3", "systemctl stop k3s")
-		recovery := readSection(c.t, "self-management.md", "Recover from the loss of all servers").sh[0]
+		recovery := readSection(c.t, "self-management.md", "Recover from the loss of all servers").sh[1]
 		recovery = strings.Replace(strings.TrimSpace(recovery), "pi1,pi2,pi3", "pi3,pi2,pi5", 1) + " --erase-hosts"
-		c.interrupt(strings.Replace(recovery, "SNAPSHOT", "mistyped", 1), "The restore failed")
-		assert.Contains(c.t, c.run("cat up.log"), "host pi1 leaves the cluster")
+		assert.Contains(c.t, c.run("! "+strings.Replace(recovery, "SNAPSHOT", "mistyped", 1)), "no snapshot s3://")
+		recovery = strings.Replace(recovery, "SNAPSHOT", snapshot, 1)
+		c.interrupt(recovery, "Deleting the stale")
+		output := c.run("cat up.log")
+		assert.Contains(c.t, output, "host pi1 leaves the cluster")
+		assert.NotContains(c.t, output, "cannot be checked")
 		c.runOn("host-3", "test -e /var/lib/rancher/k3s/server/db/etcd/member")
-		c.run(strings.Replace(recovery, "SNAPSHOT", snapshot, 1))
+		c.run(recovery)
 		c.requireRecovered(want, token)
 	})
 	c.scenario(t, "the providers start on a cleaned host", func() {

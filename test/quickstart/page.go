@@ -91,7 +91,7 @@ var different = []struct {
 }{
 	{regexp.MustCompile(`(?i)\b(docker|dev|sandbox)(cluster|machine)`), "infrastructure$2"},
 	{regexp.MustCompile(`\bon-demand-\S+`), "SNAPSHOT"},
-	{regexp.MustCompile(`-\d{8}-\d{6}\.age\b`), "-TIME.age"},
+	{regexp.MustCompile(`-\d{8}-\d{6}\.`), "-TIME."},
 	{regexp.MustCompile(`(?m)^ *\d+:\d\d `), "ELAPSED "},
 	{regexp.MustCompile(`\b(pi\d)-[0-9a-f]{6}\b`), "$1-*"},               // the Nodes of existing hosts
 	{regexp.MustCompile(`(-[bcdfghjklmnpqrstvwxz2456789]{5})+\b`), "-*"}, // the ends of generated names

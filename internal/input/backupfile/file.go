@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"runtime"
 	"strings"
 
@@ -42,7 +43,7 @@ type File struct {
 // Open checks the size and the format of a backup. It needs no key.
 func Open(name string, stdin io.Reader) (*File, error) {
 	f := &File{name: input.DisplayName(name)}
-	err := f.open(name, stdin)
+	err := f.open(name, stdin, input.MaxBackup)
 	if tooLarge := (*input.TooLargeError)(nil); errors.As(err, &tooLarge) {
 		err = fmt.Errorf("%w. Check that you passed the right file. To restore a backup of this size, run: age --decrypt FILE | kubectl create --filename=-", err)
 	}
@@ -53,8 +54,24 @@ func Open(name string, stdin io.Reader) (*File, error) {
 	return f, nil
 }
 
-func (f *File) open(name string, stdin io.Reader) (err error) {
-	if f.source, err = input.Open(name, stdin, input.MaxBackup); err != nil {
+// OpenSnapshot is like [Open], for the encrypted copy of an etcd snapshot, which can have any size. Read it with [File.WriteTo].
+func OpenSnapshot(name string) (*File, error) {
+	f := &File{name: name}
+	if err := f.open(name, strings.NewReader(""), math.MaxInt64-1); err != nil {
+		f.Close()
+		return nil, err
+	}
+	return f, nil
+}
+
+// IsEncrypted reports whether the first bytes of a file are those of age's binary format or of its ASCII armor.
+func IsEncrypted(head []byte) bool {
+	text := bytes.TrimSpace(input.Text(head))
+	return bytes.HasPrefix(text, []byte(binaryIntro)) || bytes.HasPrefix(text, []byte(armor.Header))
+}
+
+func (f *File) open(name string, stdin io.Reader, limit int64) (err error) {
+	if f.source, err = input.Open(name, stdin, limit); err != nil {
 		return err
 	}
 	head, err := f.source.Head()
@@ -121,6 +138,45 @@ func (f *File) UnlockWithPassphrase(passphrase string) error {
 
 func (f *File) damaged() error {
 	return fmt.Errorf("%s is damaged: it was truncated, modified or transferred in text mode. Use another copy of the backup", f.name)
+}
+
+// WriteTo implements [io.WriterTo] for the decrypted content of an unlocked file.
+func (f *File) WriteTo(w io.Writer) (int64, error) {
+	plain, err := f.decrypted()
+	if err != nil {
+		return 0, err
+	}
+	n, err := io.Copy(w, plain)
+	if plain.damaged {
+		err = f.damaged()
+	}
+	return n, err
+}
+
+func (f *File) decrypted() (*plainReader, error) {
+	encrypted, err := f.encrypted()
+	if err != nil {
+		return nil, err
+	}
+	plain, err := age.Decrypt(encrypted, f.key)
+	if err != nil {
+		return nil, f.damaged()
+	}
+	return &plainReader{from: plain}, nil
+}
+
+// plainReader records whether the decryption has failed.
+type plainReader struct {
+	from    io.Reader
+	damaged bool
+}
+
+func (r *plainReader) Read(p []byte) (int, error) {
+	n, err := r.from.Read(p)
+	if err != nil && err != io.EOF { // errors.Is would hide truncation, for which age may wrap io.EOF.
+		r.damaged = true
+	}
+	return n, err
 }
 
 // encrypted returns the file in age's binary format.

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 
-	"filippo.io/age"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/capk3s/capk3s/internal/input"
@@ -30,13 +29,9 @@ var (
 // Each may visit some objects before it detects that the file is damaged. If visit has side effects, verify the file first by
 // calling Each with a function that has none.
 func (f *File) Each(visit func(*unstructured.Unstructured) error) error {
-	encrypted, err := f.encrypted()
+	plain, err := f.decrypted()
 	if err != nil {
 		return err
-	}
-	plain, err := age.Decrypt(encrypted, f.key)
-	if err != nil {
-		return f.damaged()
 	}
 	source := &objectSource{from: plain}
 	var visitErr error
@@ -47,7 +42,7 @@ func (f *File) Each(visit func(*unstructured.Unstructured) error) error {
 	switch {
 	case visitErr != nil:
 		return visitErr
-	case source.damaged:
+	case plain.damaged:
 		return f.damaged()
 	case errors.Is(err, errObjectTooLarge), errors.Is(err, errTooManyObjects):
 		return fmt.Errorf("%s cannot be restored: %w", f.name, err)
@@ -132,9 +127,8 @@ func countNodes(encoded []byte) int {
 
 // objectSource limits the size of each object, and records decryption failures to distinguish them from malformed JSON.
 type objectSource struct {
-	from    io.Reader
-	read    int
-	damaged bool
+	from *plainReader
+	read int
 }
 
 func (s *objectSource) Read(p []byte) (int, error) {
@@ -143,6 +137,5 @@ func (s *objectSource) Read(p []byte) (int, error) {
 	}
 	n, err := s.from.Read(p)
 	s.read += n
-	s.damaged = s.damaged || err != nil && err != io.EOF // errors.Is would hide truncation, for which age may wrap io.EOF.
 	return n, err
 }

@@ -25,7 +25,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// backup is the result of writing or restoring a backup. It contains no Secret data.
+// backup is the result of writing or restoring a backup. Its output contains no Secret data.
 type backup struct {
 	Namespace string `json:"namespace"`
 	Cluster   string `json:"cluster"`
@@ -48,6 +48,9 @@ type backup struct {
 
 	// Warnings reports problems with a new backup, such as a missing Secret, or a token or CA that the operator has not verified.
 	Warnings []string `json:"warnings,omitempty"`
+
+	// written has the objects of a new backup, with their Secrets.
+	written []unstructured.Unstructured
 }
 
 // Command returns the command "backup".
@@ -156,6 +159,7 @@ func backUp(ctx context.Context, s *target.Scope, file string, key *backupKey) (
 		return nil, fmt.Errorf("creating the backup: %w", err)
 	}
 	result := newBackup(file, objects)
+	result.written = objects
 	result.Note = missingDataNote(s.Fields())
 	result.Warnings = slices.Concat(warnings, rotationWarnings(s, objects), updateWarnings(s), key.unusedForBackup())
 	if slices.ContainsFunc(objects, func(o unstructured.Unstructured) bool { return o.GetKind() == "RemoteMachine" }) {

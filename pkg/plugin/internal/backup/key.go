@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"runtime"
 
 	"filippo.io/age"
 	"github.com/spf13/pflag"
@@ -118,6 +119,20 @@ func (k *backupKey) encrypt(ctx context.Context, objects []unstructured.Unstruct
 	if err != nil {
 		return nil, fmt.Errorf("encoding the objects: %w", err)
 	}
+	encrypted := &bytes.Buffer{}
+	to, err := k.encrypter(ctx, encrypted)
+	if err != nil {
+		return nil, err
+	}
+	_, err = to.Write(content)
+	if err := errors.Join(err, to.Close()); err != nil {
+		return nil, fmt.Errorf("encrypting the backup: %w", err)
+	}
+	return encrypted.Bytes(), nil
+}
+
+// encrypter returns a writer that encrypts into a file. Closing it writes the last part.
+func (k *backupKey) encrypter(ctx context.Context, file io.Writer) (io.WriteCloser, error) {
 	recipients := k.public
 	if len(recipients) == 0 {
 		source, err := k.passphrase(ctx, "Passphrase for the backup: ", "Repeat the passphrase: ")
@@ -134,16 +149,13 @@ func (k *backupKey) encrypt(ctx context.Context, objects []unstructured.Unstruct
 		}
 		recipients = []age.Recipient{recipient}
 	}
-	encrypted := &bytes.Buffer{}
-	to, err := age.Encrypt(encrypted, recipients...)
+	// The next use of the passphrase can then reuse scrypt's memory.
+	defer runtime.GC()
+	to, err := age.Encrypt(file, recipients...)
 	if err != nil {
 		return nil, fmt.Errorf("encrypting the backup: %w", err)
 	}
-	_, err = to.Write(content)
-	if err := errors.Join(err, to.Close()); err != nil {
-		return nil, fmt.Errorf("encrypting the backup: %w", err)
-	}
-	return encrypted.Bytes(), nil
+	return to, nil
 }
 
 // unlock decrypts a backup with the passphrase or the private key, depending on how the file was encrypted.

@@ -79,15 +79,34 @@ func (v *Vault) Write(ctx context.Context, file string, objects []unstructured.U
 	return nil
 }
 
-// BackUp creates a backup of a cluster, as the command "backup" does.
-func (v *Vault) BackUp(ctx context.Context, s *target.Scope, file string) (warnings []string, _ error) {
+// BackUp creates a backup of a cluster, as the command "backup" does, and returns its objects.
+func (v *Vault) BackUp(ctx context.Context, s *target.Scope, file string) (objects []unstructured.Unstructured, warnings []string, _ error) {
 	key := v.key
 	key.identity = "" // It would cause a warning that it is unused.
 	result, err := backUp(ctx, s, file, &key)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	return result.Warnings, nil
+	return result.written, result.Warnings, nil
+}
+
+// Encrypt returns a writer that encrypts a snapshot into a file. Closing it writes the last part.
+func (v *Vault) Encrypt(ctx context.Context, file io.Writer) (io.WriteCloser, error) {
+	return v.key.encrypter(ctx, file)
+}
+
+// Decrypt writes the content of an encrypted snapshot.
+func (v *Vault) Decrypt(ctx context.Context, file string, to, notes io.Writer) error {
+	source, err := backupfile.OpenSnapshot(file)
+	if err != nil {
+		return err
+	}
+	defer source.Close()
+	if err := v.key.unlock(ctx, source, notes); err != nil {
+		return fmt.Errorf("reading %s: %w", file, err)
+	}
+	_, err = source.WriteTo(to)
+	return err
 }
 
 // Restore creates the objects of a backup that do not exist yet, as "backup --restore --yes" does.

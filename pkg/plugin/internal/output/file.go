@@ -10,6 +10,14 @@ import (
 // CreateFile writes a new file that only the current user can read. If the file exists, the error is [fs.ErrExist]. The file gets its
 // name only when it is complete and on the disk, so an interruption leaves no partial file of that name.
 func CreateFile(name string, content []byte) error {
+	return CreateFileWith(name, func(file *os.File) error {
+		_, err := file.Write(content)
+		return err
+	})
+}
+
+// CreateFileWith is like [CreateFile], for content that a function writes. It leaves no file if that function fails.
+func CreateFileWith(name string, write func(*os.File) error) error {
 	if _, err := os.Lstat(name); err == nil {
 		return &fs.PathError{Op: "create", Path: name, Err: fs.ErrExist}
 	}
@@ -18,8 +26,7 @@ func CreateFile(name string, content []byte) error {
 		return err
 	}
 	defer os.Remove(file.Name())
-	_, err = file.Write(content)
-	if err := errors.Join(err, file.Sync(), file.Close()); err != nil {
+	if err := errors.Join(write(file), file.Sync(), file.Close()); err != nil {
 		return err
 	}
 	// Unlike a rename, a link never replaces a file. Some file systems have no links.

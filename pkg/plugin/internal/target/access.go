@@ -38,6 +38,9 @@ const ControlPlaneProvider = "control-plane-k3s"
 type Access struct {
 	Kubeconfig, Context, Namespace string
 
+	// Server replaces the kubeconfig's URL unless it is empty. ServerName is then the name in the server's certificate.
+	Server, ServerName string
+
 	// Rollout is the rollout command of the running plugin, which messages suggest.
 	Rollout string
 
@@ -65,6 +68,7 @@ func (a Access) ClientConfig() clientcmd.ClientConfig {
 	rules.ExplicitPath = a.Kubeconfig
 	return clientcmd.NewNonInteractiveDeferredLoadingClientConfig(rules, &clientcmd.ConfigOverrides{
 		CurrentContext: a.Context, Context: clientcmdapi.Context{Namespace: a.Namespace},
+		ClusterInfo: clientcmdapi.Cluster{Server: a.Server, TLSServerName: a.ServerName},
 	})
 }
 

@@ -3,19 +3,24 @@ package up
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/util/cert"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/token"
 )
 
 // blueprint is the objects of a cluster on existing hosts. Its other fields are copies, which [blueprint.reload] refreshes.
@@ -167,4 +172,36 @@ func (b *blueprint) data(secret, key string) []byte {
 
 func (b *blueprint) serverSpec() *bootstrapv1.KThreesConfigSpec {
 	return &b.controlPlane.Spec.KThreesConfigSpec
+}
+
+// controlPlaneFields returns the control plane's own object, for a change. Call [blueprint.reload] afterwards.
+func (b *blueprint) controlPlaneFields() map[string]any {
+	return b.find("KThreesControlPlane", b.controlPlane.Name).Object
+}
+
+func (b *blueprint) setServerConfig(field string, value any) error {
+	return errors.Join(unstructured.SetNestedField(b.controlPlaneFields(), value, "spec", "kthreesConfigSpec", "serverConfig", field), b.reload())
+}
+
+// serverPort returns the port of the API on each server's own address.
+func (b *blueprint) serverPort() string {
+	config, err := k3s.ServerConfig(k3s.Server{}, b.serverSpec())
+	if err != nil {
+		config = k3s.Config{}
+	}
+	return cmp.Or(config.WithDropIns(b.serverSpec()).Effective("https-listen-port"), "6443")
+}
+
+// serverToken returns the password of the server token, or "" if the backup has no valid one.
+func (b *blueprint) serverToken(ctx context.Context) string {
+	tokens, err := token.Stored(ctx, b.store(), client.ObjectKeyFromObject(b.cluster))
+	if err != nil {
+		return ""
+	}
+	return tokens.Server
+}
+
+// firstMachine returns the machine that an unfinished backup starts with. It is empty if the backup lacks it.
+func (b *blueprint) firstMachine() *infrav1.KThreesSSHMachine {
+	return cmp.Or(named(b.sshMachines, b.record.Machine), &infrav1.KThreesSSHMachine{})
 }

@@ -6,9 +6,11 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/rendered"
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts"
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 )
@@ -39,6 +41,9 @@ func (r *run) checkHosts(ctx context.Context) error {
 			}
 		}
 	}
+	if err != nil && !r.namesHosts() {
+		err = fmt.Errorf("%w\nThese hosts come from %s. If one is lost or was reinstalled, name all hosts of the cluster with --servers and --workers", err, b.file)
+	}
 	if err != nil {
 		return fmt.Errorf("nothing was changed, because not all hosts can be used:\n%w", err)
 	}
@@ -48,10 +53,12 @@ func (r *run) checkHosts(ctx context.Context) error {
 func (r *run) checkHost(h *host) error {
 	b := r.blueprint
 	// On a running cluster, a claim can be newer than the backup, and its host may not have the CA yet.
-	mayBeNewer := !r.isNew() && !r.beginsRecovery() && named(b.hosts, h.name) != nil && len(h.serverCA) == 0
-	mayBeOwn := h.belongsTo(b) || r.isReleased(h) || mayBeNewer
+	mayBeNewer := r.mode != creation && r.mode != recovery && named(b.hosts, h.name) != nil && len(h.serverCA) == 0
+	isAttempt := b.isAttemptOn(h) || (r.newest != nil && r.newest.isAttemptOn(h))
+	hasOwnDataAside := isAttempt && h.hasPrevious
+	mayBeOwn := h.belongsTo(b) || r.isReleased(h) || mayBeNewer || isAttempt
 	switch {
-	case h.report.Claim == "" && h.report.Failure != "":
+	case h.report.Claim == "" && h.report.Failure != "" && !hasOwnDataAside:
 		return errors.New(h.report.Failure)
 	case h.report.Claim != "" && !mayBeOwn:
 		return fmt.Errorf("it has the data of machine %s. To continue with that cluster, use its backup. To erase the host, see "+
@@ -63,15 +70,23 @@ func (r *run) checkHost(h *host) error {
 	return err
 }
 
-// checkAgainstSpec runs the checks of an unused host's bootstrap in advance, such as those of its ports and its disk.
+// checkAgainstSpec runs the checks of a host's bootstrap in advance, such as those of its ports and its disk. It skips a host that keeps
+// its claim.
 func (r *run) checkAgainstSpec(ctx context.Context, h *host) error {
 	b := r.blueprint
 	spec := b.workerSpec
 	if h.server {
 		spec = b.serverSpec()
 	}
-	if spec == nil || h.report.Claim != "" {
+	isUnused := h.report.Claim == ""
+	isReplaced := r.mode == recovery && !r.keepsWorker(h)
+	if spec == nil || (!isUnused && !isReplaced) {
 		return nil
+	}
+	if isReplaced {
+		if err := h.perform(ctx, hostops.CheckFit(&infrav1.KThreesSSHHost{Spec: h.spec}, time.Now())); err != nil {
+			return err
+		}
 	}
 	checks, err := rendered.HostChecks(spec, b.controlPlane.Spec.Version, h.server)
 	if err != nil {
@@ -81,13 +96,17 @@ func (r *run) checkAgainstSpec(ctx context.Context, h *host) error {
 		return err
 	}
 	// The provider may have claimed the host and started K3s since the inspection.
-	if h.report.Failure == "" || h.report.Claim != "" {
-		return nil
+	wasJustClaimed := isUnused && h.report.Claim != ""
+	switch failure := h.report.Failure; {
+	case failure == "" || wasJustClaimed:
+	case mayPrepareHost(spec):
+		r.progress.say(h.name, "Warning: unless the spec's commands or files correct this, the bootstrap will fail: %s", failure)
+	case !isUnused && strings.Contains(failure, "nearly full"):
+		// The first host keeps its data, and has a check of its own.
+		r.progress.say(h.name, "Warning: unless erasing the host corrects this, the bootstrap will fail: %s", failure)
+	default:
+		return errors.New(failure)
 	}
-	if !mayPrepareHost(spec) {
-		return errors.New(h.report.Failure)
-	}
-	r.progress.say(h.name, "Warning: unless the spec's commands or files correct this, the bootstrap will fail: %s", h.report.Failure)
 	return nil
 }
 
@@ -102,8 +121,8 @@ func mayPrepareHost(spec *bootstrapv1.KThreesConfigSpec) bool {
 
 // checkConflicts refuses hosts that contradict the objects of a complete cluster, before they get its SSH key.
 func (r *run) checkConflicts(ctx context.Context) error {
-	if r.blueprint.unfinished() {
-		return nil
+	if connected, err := r.connectUnlessPreview(ctx); !connected {
+		return err
 	}
 	if err := r.openCluster(ctx); err != nil {
 		return err

@@ -16,10 +16,8 @@ import (
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts/claim"
-	"github.com/capk3s/capk3s/internal/remote/sshauth"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
-	"github.com/capk3s/capk3s/pkg/plugin/internal/hosts"
 )
 
 // teardown is one call of "down".
@@ -79,6 +77,8 @@ func (t *teardown) down(ctx context.Context, confirm func() error) (*removal, er
 		case t.isOwn(h):
 			fate = "is ERASED"
 			erased = append(erased, h)
+		case h.hasPrevious && h.report.Claim == "":
+			fate = "keeps the data that the recovery of a different cluster has set aside; only the cluster's SSH key is removed"
 		case h.report.Claim != "":
 			fate = "keeps the data of machine " + h.owner() + "; only the cluster's SSH key is removed"
 		}
@@ -107,28 +107,31 @@ func (t *teardown) down(ctx context.Context, confirm func() error) (*removal, er
 	return result, ctx.Err()
 }
 
-// isOwn also accepts a claim that an unfinished recovery has released.
+// isOwn also accepts a claim that an unfinished recovery has released or set aside.
 func (t *teardown) isOwn(h *host) bool {
 	recorded := claim.Of(named(t.blueprint.hosts, h.name)).ID
-	isRecorded := recorded != "" && recorded == h.report.Claim
-	return isRecorded || h.belongsTo(t.blueprint)
+	isRecorded := recorded != "" && slices.Contains([]string{h.report.Claim, h.previousClaim}, recorded)
+	return isRecorded || h.belongsTo(t.blueprint) || t.blueprint.isAttemptOn(h)
 }
 
 func (t *teardown) clean(ctx context.Context, h *host, erase bool, key string) error {
 	if erase {
 		t.progress.say(h.name, "Erasing the host")
+		if err := h.erasePrevious(ctx); err != nil {
+			return err
+		}
 		if err := h.erase(ctx, h.report.Claim); err != nil {
 			return err
 		}
 	}
-	// A different cluster on the host may need its own image.
-	if h.report.Claim == "" {
+	// A different cluster on the host may need its own image, or the data that its recovery has set aside.
+	if h.report.Claim == "" && (erase || !h.hasPrevious) {
 		if _, err := h.call(ctx, "remove_files"); err != nil {
 			return err
 		}
 	}
 	reported, err := h.callAsUser(ctx, "revoke", key)
-	if reported["changed"] != nil {
+	if reported.has("changed") {
 		t.progress.say(h.name, "Removed the cluster's SSH key")
 	}
 	return err
@@ -150,25 +153,8 @@ func (t *teardown) load(ctx context.Context) error {
 	if err := t.addLiveHosts(ctx); err != nil {
 		return err
 	}
-	keys := t.keys.forHost(hosts.Resolver{Home: t.home}.DefaultKeyFiles())
-	for _, object := range b.hosts {
-		h := &host{name: object.Name, spec: object.Spec, dial: t.dial}
-		h.spec.NodeIPs = nil
-		address, err := sshauth.HostPort(object.Spec.Address)
-		if err == nil {
-			h.trust, err = sshauth.TrustFor(b.data(object.Spec.SecretName, infrav1.KnownHostsKey), address)
-		}
-		if err != nil {
-			return fmt.Errorf("nothing was changed, because host %s cannot be verified: %w", h.name, err)
-		}
-		// The user's keys still work after an earlier call has removed the cluster's.
-		if own, err := sshauth.ParsePrivateKey(b.data(object.Spec.SecretName, infrav1.PrivateKeyKey)); err == nil {
-			h.signers = append(h.signers, own)
-		}
-		h.signers = append(h.signers, keys...)
-		t.hosts = append(t.hosts, h)
-	}
-	return nil
+	t.hosts, err = t.hostsOf(b)
+	return err
 }
 
 // addLiveHosts adds the hosts and claims that are newer than the backup, if the cluster is reachable.
@@ -221,11 +207,7 @@ type removal struct {
 
 // keep calls a function for each host, and returns those for which it succeeds. It reports the others as remaining.
 func (r *removal) keep(all []*host, progress *progress, do func(*host) error) (succeeded []*host) {
-	errs := make([]error, len(all))
-	_ = onEach(all, func(h *host) error {
-		errs[slices.Index(all, h)] = do(h)
-		return nil
-	})
+	errs := errorsOnEach(all, do)
 	for i, h := range all {
 		if errs[i] == nil {
 			succeeded = append(succeeded, h)
@@ -243,6 +225,6 @@ func (r *removal) Text(w io.Writer) (err error) {
 		_, err = fmt.Fprintf(w, "Cluster %s is not completely removed. These hosts may still have its data or its SSH key: %s.\n", r.Cluster, strings.Join(r.Remaining, ", "))
 		return err
 	}
-	_, err = fmt.Fprintf(w, "Removed cluster %s. Unless you want to recover it from a snapshot, run: rm -f %[1]s-????????-??????.age %[1]s.kubeconfig\n", r.Cluster)
+	_, err = fmt.Fprintf(w, "Removed cluster %s. Unless you want to recover it from a snapshot, run: rm -f %[1]s-????????-??????.* %[1]s.kubeconfig\n", r.Cluster)
 	return err
 }

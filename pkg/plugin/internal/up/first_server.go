@@ -31,10 +31,7 @@ func (r *run) firstHost(preferred *host) *host {
 
 // first returns the first machine of an unfinished backup, and its host. That is nil if the command line lacks it.
 func (r *run) first() (*infrav1.KThreesSSHMachine, *host) {
-	machine := named(r.blueprint.sshMachines, r.blueprint.record.Machine)
-	if machine == nil {
-		return &infrav1.KThreesSSHMachine{}, nil
-	}
+	machine := r.blueprint.firstMachine()
 	return machine, r.host(machine.Spec.Host)
 }
 
@@ -42,13 +39,6 @@ func (r *run) first() (*infrav1.KThreesSSHMachine, *host) {
 func (r *run) checkResumable(ctx context.Context) error {
 	b := r.blueprint
 	endpoint := k3s.EndpointOf(b.cluster)
-	startOver := fmt.Sprintf("To recover it, add --snapshot. To create an empty cluster, run clusterctl k3s down %s, and move the files %[1]s-*.age and %[1]s.kubeconfig away", r.name)
-	if !b.unfinished() {
-		if !r.responds(ctx, endpoint) {
-			return fmt.Errorf("the cluster in %s does not respond at %s. %s", b.file, endpoint, startOver)
-		}
-		return nil
-	}
 	for _, listed := range b.hosts {
 		if h := r.host(listed.Name); h == nil || h.spec.Address != listed.Spec.Address {
 			return fmt.Errorf("%s belongs to an unfinished command with the host %s=%s: add that host", b.file, listed.Name, listed.Spec.Address)
@@ -66,9 +56,17 @@ func (r *run) checkResumable(ctx context.Context) error {
 	case b.snapshot() != "":
 		return nil
 	case fileExists(r.kubeconfigFile()), slices.ContainsFunc(r.hosts, func(h *host) bool { return h.report.Claim != "" }):
-		return fmt.Errorf("the cluster in %s has already run, and host %s no longer has its data. %s", b.file, first.name, startOver)
+		return r.explainLostFirstServer(ctx, first)
 	}
 	return nil
+}
+
+func (r *run) explainLostFirstServer(ctx context.Context, first *host) error {
+	found := r.diagnose(ctx)
+	if found.fault == lostServers {
+		found.advice += fmt.Sprintf(". To create an empty cluster instead, run clusterctl k3s down %s, and move the files %[1]s-*.age and %[1]s.kubeconfig away", r.name)
+	}
+	return fmt.Errorf("the cluster in %s has already run, and host %s no longer has its data. %s", r.blueprint.file, first.name, found.advice)
 }
 
 // prepareHosts gives each host the cluster's SSH key and the providers' image.
@@ -87,7 +85,7 @@ func (r *run) authorize(ctx context.Context, h *host) error {
 	if err != nil {
 		return err
 	}
-	if reported["changed"] != nil {
+	if reported.has("changed") {
 		r.progress.say(h.name, "Added the cluster's own SSH key to ~%s/.ssh/authorized_keys", cmp.Or(h.spec.User, "root"))
 	}
 	// The server may read a different file.
@@ -100,53 +98,56 @@ func (r *run) authorize(ctx context.Context, h *host) error {
 
 // startFirstServer claims and bootstraps the first host, as the infrastructure provider would.
 func (r *run) startFirstServer(ctx context.Context) error {
+	return r.bootstrap(ctx, func() {}, "To start over with different settings, run: clusterctl k3s down "+r.name)
+}
+
+// startRestoredServer is like startFirstServer, for a server that restores the snapshot.
+func (r *run) startRestoredServer(ctx context.Context) error {
+	if err := r.connectWithKubeconfig(ctx); err != nil {
+		return err
+	}
+	_, h := r.first()
+	meanwhile := func() {
+		// The bootstrap would repeat a failed restore silently for 15 minutes. The caller's next poll reports a lost connection.
+		if reported, _ := h.call(ctx, "check_restore"); reported.has("failed") {
+			r.progress.say(h.name, "The restore failed, and the host keeps trying. Its /run/k3s-restore.log has the cause. Interrupt the command, and run it with "+
+				"a different snapshot, or return to the previous servers with: %s", r.cancelCommand())
+			return
+		}
+		_ = r.bypassOnFirstServer(ctx) // The next phase repeats this until it succeeds.
+	}
+	return r.bootstrap(ctx, meanwhile, "The previous data is not erased. To return to it, run: "+r.cancelCommand())
+}
+
+// bootstrap calls meanwhile while it waits. wayOut ends the error of a failed bootstrap.
+func (r *run) bootstrap(ctx context.Context, meanwhile func(), wayOut string) error {
 	b := r.blueprint
-	if !b.unfinished() {
+	machine, first := r.first()
+	id, object := machine.Spec.ProviderID, named(b.hosts, first.name)
+	if first.report.Claim == id && first.report.Bootstrapped {
 		return nil
 	}
-	machine, h := r.first()
-	id := machine.Spec.ProviderID
-	if h.report.Claim == id && h.report.Bootstrapped {
-		return nil
-	}
-	if b.snapshot() != "" && h.report.Claim != id {
-		if err := r.clearTheWay(ctx, h); err != nil {
+	return onEach([]*host{first}, func(h *host) error {
+		if err := h.operate(ctx, hostops.Claim(object, claim.Claim{ID: id, Machine: machine.Name}, time.Now())); err != nil {
 			return err
 		}
-	}
-	if err := r.bootstrap(ctx, machine, h); err != nil {
-		return fmt.Errorf("host %s: %w", h.name, err)
-	}
-	r.progress.say(h.name, "Started the first server")
-	return nil
-}
-
-func (r *run) bootstrap(ctx context.Context, machine *infrav1.KThreesSSHMachine, h *host) error {
-	b := r.blueprint
-	id, object := machine.Spec.ProviderID, named(b.hosts, h.name)
-	if err := h.operate(ctx, hostops.Claim(object, claim.Claim{ID: id, Machine: machine.Name}, time.Now())); err != nil {
-		return err
-	}
-	if h.report.Claim != id {
-		return fmt.Errorf("it could not be claimed: %s", cmp.Or(h.report.Failure, "it has the data of machine "+h.owner()))
-	}
-	r.progress.say(h.name, "Installing K3s %s", b.controlPlane.Spec.Version)
-	start := hostops.Bootstrap(object, id, b.data(machine.Name, dataKey), "")
-	if err := h.runJob(ctx, id, hostops.BootstrapJob, start, func() { r.reportFailedRestore(ctx, h) }); err != nil {
-		return err
-	}
-	if !h.report.Bootstrapped {
-		return fmt.Errorf("the bootstrap failed: %s. Correct the cause, and run the same command again. To start over with different settings, "+
-			"run: clusterctl k3s down %s", cmp.Or(h.report.Failure, "it was interrupted"), r.name)
-	}
-	return nil
-}
-
-// openCluster writes the kubeconfig unless it exists, and waits until it works.
-func (r *run) openCluster(ctx context.Context) (err error) {
-	if r.client != nil {
+		if h.report.Claim != id {
+			return fmt.Errorf("it could not be claimed: %s. %s", cmp.Or(h.report.Failure, "it has the data of machine "+h.owner()), wayOut)
+		}
+		r.progress.say(h.name, "Installing K3s %s", b.controlPlane.Spec.Version)
+		if err := h.runJob(ctx, id, hostops.BootstrapJob, hostops.Bootstrap(object, id, b.data(machine.Name, dataKey), ""), meanwhile); err != nil {
+			return err
+		}
+		if !h.report.Bootstrapped {
+			return fmt.Errorf("the bootstrap failed: %s. Correct the cause, and run the same command again. %s", cmp.Or(h.report.Failure, "it was interrupted"), wayOut)
+		}
+		r.progress.say(h.name, "Started the first server")
 		return nil
-	}
+	})
+}
+
+// connectWithKubeconfig writes the kubeconfig unless it exists. It sends no request.
+func (r *run) connectWithKubeconfig(ctx context.Context) (err error) {
 	b, file := r.blueprint, r.kubeconfigFile()
 	if !fileExists(file) {
 		content, err := b.kubeconfig(ctx)
@@ -157,10 +158,26 @@ func (r *run) openCluster(ctx context.Context) (err error) {
 			return fmt.Errorf("writing the kubeconfig: %w", err)
 		}
 	}
-	if r.client, err = r.connectToCluster(b.cluster.Namespace); err != nil {
+	r.client, err = r.connectToCluster(b.cluster.Namespace)
+	return err
+}
+
+// connectUnlessPreview is for a check. With --dry-run, it does not write a missing kubeconfig.
+func (r *run) connectUnlessPreview(ctx context.Context) (connected bool, _ error) {
+	if r.dryRun && !fileExists(r.kubeconfigFile()) {
+		return false, nil
+	}
+	err := r.connectWithKubeconfig(ctx)
+	return err == nil, err
+}
+
+// openCluster waits until the kubeconfig works.
+func (r *run) openCluster(ctx context.Context) error {
+	if err := r.connectWithKubeconfig(ctx); err != nil {
 		return err
 	}
-	err = r.await(ctx, "Waiting for the API at "+k3s.EndpointOf(b.cluster).String(), func() error {
+	file := r.kubeconfigFile()
+	err := r.await(ctx, "Waiting for the API at "+k3s.EndpointOf(r.blueprint.cluster).String(), func() error {
 		if err := r.client.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, &corev1.Namespace{}); err != nil {
 			return fmt.Errorf("%w. If %s has expired, move it away", err, file)
 		}

@@ -3,7 +3,9 @@ package up
 import (
 	"bytes"
 	"context"
+	"crypto/ed25519"
 	"crypto/sha256"
+	_ "embed"
 	"fmt"
 	"io"
 	"net"
@@ -32,11 +34,13 @@ import (
 	"github.com/capk3s/capk3s/config"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/existinghosts"
+	"github.com/capk3s/capk3s/internal/spec/encryption"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 	"github.com/capk3s/capk3s/test/envtest"
+	"github.com/capk3s/capk3s/test/snapshotfile"
 	"github.com/capk3s/capk3s/test/sshserver"
 	"github.com/capk3s/capk3s/test/taskhost"
 )
@@ -54,9 +58,18 @@ const (
 	claimFile      = "/var/lib/cluster-api-k3s/machine"
 	authorizedKeys = "/var/home/.ssh/authorized_keys"
 	serverCAFile   = taskhost.DataDir + "/server/tls/server-ca.crt"
-	uninstall      = `rm -rf /etc/systemd/system/k3s.service /etc/rancher/k3s "$K3S_DATA_DIR" "$0"`
-	installScript  = "echo installed >>/test/starts; touch /etc/systemd/system/k3s.service; echo '" + uninstall + "' >/test/bin/k3s-uninstall.sh"
+	databaseFile   = taskhost.DataDir + "/server/db/etcd/member/snap/db"
+	uninstall      = `rm -rf /etc/systemd/system/k3s.service /etc/rancher/k3s /test/bin/k3s "$K3S_DATA_DIR" "$0"`
+
+	// installScript also writes the files of a first start.
+	installScript = `echo installed >>/test/starts; touch /etc/systemd/system/k3s.service; echo '` + uninstall + `' >/test/bin/k3s-uninstall.sh
+sed "s/VERSION/$INSTALL_K3S_VERSION/" /test/k3s.sh >/test/bin/k3s; chmod +x /test/bin/k3s
+mkdir -p "$(dirname ` + databaseFile + `)"; head -n 1 ` + claimFile + ` >` + databaseFile + `
+sed -n 's/^token: "\(.*\)"$/\1/p' /etc/rancher/k3s/config.yaml >` + taskhost.DataDir + `/server/token || true`
 )
+
+//go:embed testdata/k3s.sh
+var k3sStandIn string
 
 // site has a user's computer, and the hosts pi1 and so on, which run the real scripts in a sandbox. A namespace of the test's API server
 // stands for the cluster. The groups up-one and up-three of "make test-real" use a real K3s and the real providers instead.
@@ -77,7 +90,7 @@ func newSite(t *testing.T, hosts int) *site {
 	s.running.Store(true)
 	identity, err := age.GenerateX25519Identity()
 	require.NoError(t, err)
-	hostKey, sshConfig := sshserver.NewKey(t), ""
+	hostKey, sshConfig := fixedHostKey(t), ""
 	for n := 1; n <= hosts; n++ {
 		s.addHost(n, hostKey)
 		sshConfig += fmt.Sprintf("Host pi%d\nHostName 192.0.2.1%[1]d\n", n)
@@ -101,6 +114,13 @@ func newSite(t *testing.T, hosts int) *site {
 	return s
 }
 
+// fixedHostKey returns the key that the backups in the releases' fixtures have too.
+func fixedHostKey(t *testing.T) sshserver.Key {
+	signer, err := ssh.NewSignerFromKey(ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize)))
+	require.NoError(t, err)
+	return sshserver.Key{Signer: signer, Line: string(ssh.MarshalAuthorizedKey(signer.PublicKey()))}
+}
+
 func (s *site) path(name string) string { return filepath.Join(s.directory, name) }
 
 func (s *site) write(name, content string) {
@@ -110,17 +130,21 @@ func (s *site) write(name, content string) {
 
 func (s *site) addHost(n int, hostKey sshserver.Key) {
 	h := taskhost.NewUnused(s.t)
-	h.Mounts = []string{"--unshare-net", "--setenv", "HOME", "/var/home"}
+	h.Mounts = []string{"--unshare-net", "--cap-add", "CAP_SYS_ADMIN", "--setenv", "HOME", "/var/home"}
 	// The sandbox cannot run systemd-run, and its jobs end with their session, which must therefore wait for them.
 	h.Remove("/run/systemd")
 	for name, script := range map[string]string{
-		"rc-service": "", "curl": "exit 7", "timeout": `shift; exec "$@"`, "systemctl": `echo "$*" >>/test/systemctl`,
-		"uname": fmt.Sprintf("if [ $1 = -m ]; then echo aarch64; else echo pi%d; fi", n),
+		"rc-service": "", "curl": "exit 7", "timeout": `shift; exec "$@"`,
+		"systemctl": `echo "$*" >>/test/systemctl; [ "$*" != "is-active k3s" ] || cat /test/state`,
+		"uname":     fmt.Sprintf("if [ $1 = -m ]; then echo aarch64; else echo pi%d; fi", n),
 	} {
 		h.Write("/test/bin/"+name, "#!/bin/sh\n"+script+"\n")
 		require.NoError(s.t, os.Chmod(h.Path("/test/bin/"+name), 0o755))
 	}
 	h.Write("/test/install.sh", installScript)
+	h.Write("/test/k3s.sh", k3sStandIn)
+	h.Write("/test/snapshot", withChecksum("the data"))
+	h.Write("/test/state", "inactive\n")
 	h.Write("/test/systemctl", "")
 	h.Write(authorizedKeys, s.userKey.Line)
 	var sessions sync.RWMutex
@@ -149,6 +173,7 @@ func (s *site) systems() systems {
 		},
 		connect: func(access target.Access) (*target.Management, error) {
 			access.Kubeconfig = s.path("admin.conf")
+			access.Server, access.ServerName = "", ""
 			return access.Connect()
 		},
 		responds: func(context.Context, k3s.Endpoint) bool {
@@ -226,7 +251,14 @@ func (s *site) hostFiles() (files []map[string]string) {
 }
 
 func (s *site) backups() []string {
-	files, err := filepath.Glob(s.path("lab-*.age"))
+	files, err := filepath.Glob(s.path("lab-????????-??????.age"))
+	require.NoError(s.t, err)
+	return files
+}
+
+// files returns the names in the cluster's directory.
+func (s *site) files() []string {
+	files, err := filepath.Glob(s.path("*"))
 	require.NoError(s.t, err)
 	return files
 }
@@ -290,9 +322,42 @@ func (s *site) join(n int, serverCA []byte) {
 	h.Run("sh", "/test/install.sh")
 }
 
-// snapshotOf returns a file with the key that K3s derives from a token, and with etcd's checksum.
-func snapshotOf(token []byte, data ...string) string {
-	content := strings.Join(data, "") + strings.Repeat("\x00", 1<<20-5) + "/bootstrap/" + k3s.TokenHash(string(token))
+func withChecksum(content string) string {
 	sum := sha256.Sum256([]byte(content))
 	return content + string(sum[:])
+}
+
+// bootstrapData returns the entry that the cluster's servers would store, with its CAs.
+func (s *site) bootstrapData(token string, encrypted bool) snapshotfile.Entry {
+	files := map[string][]byte{"ServerCA": s.secret("lab-ca")[corev1.TLSCertKey], "ClientCA": s.secret("lab-cca")[corev1.TLSCertKey]}
+	if encrypted {
+		files["EncryptionConfig"] = []byte("{}")
+	}
+	return snapshotfile.Bootstrap(s.t, token, files)
+}
+
+func (s *site) token() string { return string(s.secret("lab-token")["value"]) }
+
+// snapshot returns a snapshot of the cluster as it is, followed by more entries.
+func (s *site) snapshot(more ...snapshotfile.Entry) string {
+	controlPlane := s.controlPlane()
+	return snapshotfile.Save(s.t, true, append([]snapshotfile.Entry{
+		s.bootstrapData(s.token(), encryption.Enabled(&controlPlane.Spec.KThreesConfigSpec)), snapshotfile.Node(s.t, "pi1", controlPlane.Spec.Version, true),
+	}, more...)...)
+}
+
+// editManifest writes a copy of lab.yaml with replacements, and returns its flag.
+func (s *site) editManifest(oldAndNew ...string) string {
+	manifest, err := os.ReadFile(s.path("lab.yaml"))
+	require.NoError(s.t, err)
+	s.write("edited.yaml", strings.NewReplacer(oldAndNew...).Replace(string(manifest)))
+	return "-f ./edited.yaml "
+}
+
+// interrupt returns the output of an "up" until it prints a text.
+func (s *site) interrupt(arguments, stopAt string) string {
+	s.t.Helper()
+	output, err := s.upUntil(arguments, stopAt)
+	require.ErrorContains(s.t, err, "interrupted", "%s\n%s", stopAt, output)
+	return output
 }

@@ -22,15 +22,11 @@ import (
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/backup"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
-	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
 // handOver restores the objects of an unfinished backup into the cluster. From then on, its own providers manage it.
 func (r *run) handOver(ctx context.Context) error {
 	b := r.blueprint
-	if !b.unfinished() {
-		return nil
-	}
 	return r.await(ctx, "Handing the cluster over to its own providers", func() error {
 		cluster := &clusterv1.Cluster{}
 		switch err := r.client.Get(ctx, client.ObjectKeyFromObject(b.cluster), cluster); {
@@ -72,6 +68,9 @@ func readCluster(ctx context.Context, m *target.Management, name string) (_ *liv
 // addHosts creates the objects of new hosts, and scales up to use them. It never scales down, and leaves spare hosts that the command
 // line does not name.
 func (r *run) addHosts(ctx context.Context) error {
+	if !r.namesHosts() {
+		return nil
+	}
 	var conflict error
 	err := r.await(ctx, "Adding the hosts", func() error {
 		live, err := readCluster(ctx, r.client, r.name)
@@ -207,8 +206,7 @@ func (l *liveCluster) describe(host *infrav1.KThreesSSHHost) string {
 // incomplete returns nil once all Machines are ready, and the operator has recorded the cluster.
 func (l *liveCluster) incomplete() error {
 	controlPlane := l.KThrees()
-	record, err := initialization.RecordOf(controlPlane)
-	if err != nil {
+	if _, err := initialization.RecordOf(controlPlane); err != nil {
 		return err
 	}
 	for _, condition := range []string{controlplanev1.SpecValidCondition, controlplanev1.TokenAvailableCondition, controlplanev1.CertificatesAvailableCondition} {
@@ -226,31 +224,9 @@ func (l *liveCluster) incomplete() error {
 			ready++
 		}
 	}
-	recorded := record != nil && record.ClusterUID != "" && !record.Restores()
 	allReady := ready >= int(wanted) && ptr.Deref(controlPlane.Status.ReadyReplicas, 0) >= ptr.Deref(controlPlane.Spec.Replicas, 1)
-	if !recorded || !allReady || !conditions.IsTrue(l.Cluster, clusterv1.ClusterAvailableCondition) {
+	if !l.isRecorded() || !allReady || !conditions.IsTrue(l.Cluster, clusterv1.ClusterAvailableCondition) {
 		return errPending
 	}
 	return nil
-}
-
-// finish writes the backup of the complete cluster, which ends an unfinished creation or recovery.
-func (r *run) finish(ctx context.Context) (*result, error) {
-	done := &result{Namespace: r.blueprint.cluster.Namespace, Cluster: r.name, Kubeconfig: r.kubeconfigFile()}
-	err := r.await(ctx, "Writing a backup", func() error {
-		scope, err := r.client.Find(ctx, target.Reference{Kind: target.KindCluster, Name: r.name})
-		if err != nil {
-			return err
-		}
-		if done.Backup, err = r.nextBackup(); err != nil {
-			return err
-		}
-		warnings, err := r.vault.BackUp(ctx, scope, done.Backup)
-		for _, warning := range warnings {
-			fmt.Fprintln(r.progress, "Warning:", warning)
-		}
-		done.SnapshotsInBucket = snapshot.SettingsOf(scope.KThrees()).Bucket != nil
-		return err
-	})
-	return done, err
 }

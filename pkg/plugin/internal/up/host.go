@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 	"time"
 
@@ -47,11 +48,30 @@ type host struct {
 	// connection is reused, because firewalls limit new ones. It is nil if there is none.
 	connection *sshclient.Connection
 
-	// inspect sets these. architecture has Go's name, and serverCA is empty unless the host has run K3s.
-	report       hostops.Report
-	architecture string
-	serverCA     []byte
+	// inspect sets these.
+	report hostops.Report
+	description
 }
+
+// description is what "up" knows of a host beyond the provider's report.
+type description struct {
+	// architecture has Go's name. serverCA and version are empty unless the host has run K3s.
+	architecture, version string
+	serverCA              []byte
+
+	hasSystemd, hasImage bool
+
+	// hasPrevious is true while a recovery has files of a previous server on the host. previousClaim is empty until they are complete,
+	// and isSetAside is true once its data is moved too.
+	hasPrevious, isSetAside bool
+	previousClaim           string
+
+	// attempts lists the claims of restored servers, until their recovery can no longer be canceled.
+	attempts []string
+}
+
+// hasAttempt reports whether the host's claim is that of a restored server whose recovery can be canceled.
+func (h *host) hasAttempt() bool { return slices.Contains(h.attempts, h.report.Claim) }
 
 func (h *host) login(ctx context.Context, keys string, signers ...ssh.Signer) (*sshclient.Connection, error) {
 	if len(signers) == 0 {
@@ -109,6 +129,14 @@ func (h *host) operate(ctx context.Context, script string) error {
 	return nil
 }
 
+// perform is like operate, and also returns the script's failure.
+func (h *host) perform(ctx context.Context, script string) error {
+	if err := h.operate(ctx, script); err != nil || h.report.Failure == "" {
+		return err
+	}
+	return errors.New(h.report.Failure)
+}
+
 // runJob runs a script that starts a job of the provider, and waits for the end of that job. It calls meanwhile at each poll.
 func (h *host) runJob(ctx context.Context, id string, job hostops.Job, start string, meanwhile func()) error {
 	err := h.operate(ctx, start)
@@ -121,6 +149,9 @@ func (h *host) runJob(ctx context.Context, id string, job hostops.Job, start str
 
 // erase runs the provider's cleanup, which does nothing unless the host has the claim.
 func (h *host) erase(ctx context.Context, id string) error {
+	if id == "" {
+		return nil
+	}
 	if err := h.runJob(ctx, id, hostops.CleanupJob, hostops.Cleanup(id), func() {}); err != nil || h.report.Claim != id {
 		return err
 	}
@@ -129,6 +160,10 @@ func (h *host) erase(ctx context.Context, id string) error {
 
 // reports maps the keys of the lines that host.sh has reported to their values.
 type reports map[string][]string
+
+func (r reports) has(key string) bool { return r[key] != nil }
+
+func (r reports) value(key string) string { return strings.Join(r[key], "") }
 
 // call runs a function of host.sh as root.
 func (h *host) call(ctx context.Context, words ...string) (reports, error) {
@@ -155,7 +190,7 @@ func (h *host) callWith(ctx context.Context, run func(*sshclient.Connection, str
 			lastWords = text.Truncate(output.OneLine(line), 300)
 		}
 	}
-	if reported["done"] == nil {
+	if !reported.has("done") {
 		return nil, fmt.Errorf("the step %s failed: %s", words[0], lastWords)
 	}
 	return reported, nil
@@ -168,10 +203,14 @@ func (h *host) inspect(ctx context.Context) error {
 	if err := h.operate(ctx, hostops.Inspect(&infrav1.KThreesSSHHost{Spec: h.spec}, time.Now())); err != nil {
 		return err
 	}
-	reported, err := h.call(ctx, "describe")
-	machine := strings.Join(reported["architecture"], "")
-	h.architecture = cmp.Or(architectures[machine], machine)
-	h.serverCA = nil
+	reported, err := h.call(ctx, "describe", recoveryDropIn)
+	machine := reported.value("architecture")
+	h.description = description{
+		architecture: cmp.Or(architectures[machine], machine), version: reported.value("version"),
+		hasSystemd: reported.has("systemd"), hasImage: reported.has("image"),
+		hasPrevious: reported.has("previous"), isSetAside: reported.has("moved"), previousClaim: reported.value("previous"),
+		attempts: slices.DeleteFunc(reported["attempt"], func(id string) bool { return id == "" }),
+	}
 	for _, encoded := range reported["ca"] {
 		bundle, _ := base64.StdEncoding.DecodeString(encoded) // A damaged file matches no cluster.
 		h.serverCA = append(h.serverCA, bundle...)
@@ -184,11 +223,19 @@ func (h *host) belongsTo(b *blueprint) bool {
 	return h.report.Claim != "" && (b.machineWith(h.report.Claim) != nil || b.sharesRoot(h.serverCA))
 }
 
+// isAttemptOn reports whether a recovery of the cluster has begun on a host that has no other claim.
+func (b *blueprint) isAttemptOn(h *host) bool {
+	hasOtherClaim := h.report.Claim != "" && !h.hasAttempt() && h.report.Claim != h.previousClaim
+	isKnown := slices.ContainsFunc(h.attempts, func(id string) bool { return b.machineWith(id) != nil })
+	hasOwnData := h.hasPrevious && b.sharesRoot(h.serverCA)
+	return !hasOtherClaim && (isKnown || hasOwnData)
+}
+
 func (h *host) owner() string { return cmp.Or(h.report.Owner, h.report.Claim) }
 
 // copyFile copies a local file to the host, unless it is there. announce is called before a transfer.
 func (h *host) copyFile(ctx context.Context, from, to string, announce func()) error {
-	if reported, err := h.call(ctx, "look_for", to); err != nil || reported["missing"] == nil {
+	if reported, err := h.call(ctx, "look_for", to); err != nil || !reported.has("missing") {
 		return err
 	}
 	sum, err := checksum(from)
@@ -210,6 +257,16 @@ func (h *host) copyFile(ctx context.Context, from, to string, announce func()) e
 	return err
 }
 
+// download streams a file from the host. It does not retry, because the writer has received a part.
+func (h *host) download(ctx context.Context, path string, to io.Writer) (err error) {
+	if h.connection == nil {
+		if h.connection, err = h.login(ctx, "your SSH keys", h.signers...); err != nil {
+			return err
+		}
+	}
+	return h.connection.Download(path, to)
+}
+
 func checksum(name string) (string, error) {
 	file, err := os.Open(name)
 	if err != nil {
@@ -224,18 +281,28 @@ func checksum(name string) (string, error) {
 // maxLogins limits the hosts that are contacted at the same time.
 const maxLogins = 16
 
-// onEach calls a function for all hosts concurrently, and returns the error of each.
-func onEach(hosts []*host, do func(*host) error) error {
+// errorsOnEach calls a function for all hosts concurrently, and returns its results in their order.
+func errorsOnEach(hosts []*host, do func(*host) error) []error {
 	errs := make([]error, len(hosts))
 	var group errgroup.Group
 	group.SetLimit(maxLogins)
 	for i, h := range hosts {
 		group.Go(func() error {
-			if err := do(h); err != nil {
-				errs[i] = fmt.Errorf("host %s: %w", h.name, err)
-			}
+			errs[i] = do(h)
 			return nil
 		})
 	}
-	return errors.Join(group.Wait(), errors.Join(errs...))
+	_ = group.Wait() // No function returns an error.
+	return errs
+}
+
+// onEach is like errorsOnEach, and returns one error that names each host that has failed.
+func onEach(hosts []*host, do func(*host) error) error {
+	errs := errorsOnEach(hosts, do)
+	for i, err := range errs {
+		if err != nil {
+			errs[i] = fmt.Errorf("host %s: %w", hosts[i].name, err)
+		}
+	}
+	return errors.Join(errs...)
 }

@@ -5,6 +5,8 @@
 #   images/TAG.tar.gz   the providers' image from "make up"
 #   import.sh           links the images into K3s' data directory; each bootstrap runs it
 #   snapshot-SUM        during a recovery: the snapshot from the user's computer
+#   previous, attempts  during a recovery: see previous.sh in package hostops
+#   copy-NUMBER         a link to a snapshot, while the user's computer downloads it
 set -eu
 exec 2>&1
 trap 'exit 0' EXIT
@@ -17,21 +19,92 @@ report() {
 }
 
 read_settings() {
-	data=/var/lib/rancher/k3s endpoint=
+	data=/var/lib/rancher/k3s bin=/usr/local/bin endpoint=
 	# shellcheck source=/dev/null
 	[ ! -e "$state/settings" ] || . "$state/settings"
+	PATH=$bin:$PATH:/opt/bin
 }
 
 has_claim() {
 	[ "$(head -n 1 "$state/machine" 2>/dev/null)" = "$1" ]
 }
 
+# describe RECOVERY-DROP-IN
 describe() {
 	read_settings
 	report architecture "$(uname -m)"
-	for file in "$data/agent/server-ca.crt" "$data/server/tls/server-ca.crt"; do
+	for file in "$data/agent/server-ca.crt" "$data/server/tls/server-ca.crt" "$own/previous/ca.crt"; do
 		[ ! -e "$file" ] || report ca "$(base64 <"$file" | tr -d '\n')"
 	done
+	[ ! -e "$state/settings" ] || report version "$(timeout 20 k3s --version 2>/dev/null | sed -n 's/^k3s version \([^ ]*\).*/\1/p')"
+	! command -v systemctl >/dev/null || report systemd
+	! ls "$own"/images/*.tar.gz >/dev/null 2>&1 || report image
+	[ ! -e "$own/previous" ] || report previous "$(cat "$own/previous/machine" 2>/dev/null)"
+	[ ! -e "$own/previous/moved" ] || [ -e "$own/previous/restoring" ] || report moved
+	[ ! -e "$own/attempts" ] || sed 's/^/k3s-up: attempt /' "$own/attempts"
+	# The first server of a recovery by v0.9.0 has only the drop-in file.
+	[ ! -e "$1" ] || [ -e "$own/attempts" ] || report attempt "$(head -n 1 "$state/machine")"
+}
+
+# is_ready KUBECTL-FLAG... reports whether the API server can use its datastore.
+is_ready() {
+	NO_PROXY='*' timeout 20 k3s kubectl --kubeconfig "$data/server/cred/admin.kubeconfig" --request-timeout=10s "$@" get --raw /readyz >/dev/null 2>&1
+}
+
+is_running() {
+	if command -v systemctl >/dev/null; then
+		systemctl is-active k3s | grep -q '^activ'
+	else
+		rc-service k3s status >/dev/null
+	fi
+}
+
+# diagnose ENDPOINT-URL reports the state of a server, up to the first step that fails.
+diagnose() {
+	read_settings
+	[ ! -d "$data/server/db/etcd/member" ] || report database
+	is_running || return 0
+	report running
+	is_ready || return 0
+	report ready
+	! is_ready --server="$1" || report endpoint
+}
+
+# snapshot_command PORT ARGUMENT... uses the long flags of the server's configuration, because K3s refuses two forms of one flag.
+snapshot_command() {
+	port=$1
+	shift
+	NO_PROXY='*' k3s etcd-snapshot "$@" --etcd-server="https://127.0.0.1:$port" --etcd-s3=false --etcd-snapshot-compress=false
+}
+
+# save_snapshot CLAIM PORT NAME saves a snapshot on the server's disk, and keeps only the newest of that name.
+save_snapshot() {
+	has_claim "$1" || {
+		echo "the host has a different claim"
+		return 1
+	}
+	read_settings
+	printed=$(snapshot_command "$2" save --name="$3" 2>&1) || true
+	name=$(printf '%s\n' "$printed" | sed -n 's/.*Snapshot \([^ ]*\) saved.*/\1/p')
+	[ -n "$name" ] || {
+		printf '%s\n' "$printed" | tail -n 1
+		return 1
+	}
+	snapshot_command "$2" prune --name="$3" --etcd-snapshot-retention=1 >/dev/null 2>&1 || true
+	path=$(snapshot_command "$2" list 2>/dev/null | sed -n "s|^$name  *file://\(.*/$name\) .*|\1|p")
+	[ -f "$path" ] || {
+		echo "K3s does not list the snapshot $name"
+		return 1
+	}
+	(umask 077 && mkdir -p "$own")
+	find "$own" -maxdepth 1 -name 'copy-*' -mmin +60 -exec rm -f {} +
+	ln -sf "$path" "$own/copy-$$"
+	report path "$own/copy-$$"
+	report token-hash "$(sed 's/^K10[0-9a-f]*::[^:]*://' "$data/server/token" | tr -d '\n' | sha256sum | cut -c 1-12)"
+}
+
+remove_file() {
+	rm -f "$1"
 }
 
 # authorize KEY COMMENT runs as the login's user.
@@ -138,7 +211,22 @@ stop_k3s() {
 
 # start_k3s CLAIM
 start_k3s() {
-	! has_claim "$1" || each_service start_unit start_script
+	has_claim "$1" || return 0
+	each_service start_unit start_script
+	# A node task that was interrupted would otherwise wait for the next boot.
+	! systemctl --quiet is-enabled capk3s-task.service 2>/dev/null || systemctl start --no-block capk3s-task.service || true
+}
+
+# check_restore_host KIBIBYTES reports what a host lacks to restore a snapshot beside its previous data.
+check_restore_host() {
+	read_settings
+	command -v curl >/dev/null || command -v wget >/dev/null || report missing curl
+	[ ! -e "$state/settings" ] || command -v unshare >/dev/null || report missing unshare
+	for directory in "$data" "$own"; do
+		nearest=$directory
+		until [ -d "$nearest/" ]; do nearest=${nearest%/*}; done
+		df -Pk "$nearest/" | awk -v needed="$1" 'END { exit $(NF - 2) < needed }' || report full "$directory"
+	done
 }
 
 # check_restore does not report the log's text, which may have secrets.

@@ -24,6 +24,7 @@ import (
 	"github.com/capk3s/capk3s/internal/input"
 	"github.com/capk3s/capk3s/internal/input/manifest"
 	"github.com/capk3s/capk3s/internal/spec/crdschema"
+	"github.com/capk3s/capk3s/internal/spec/encryption"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/validate"
 )
@@ -92,7 +93,20 @@ func (r *run) readManifest(ctx context.Context) (*blueprint, error) {
 	case b.cluster.Spec.Paused != nil && *b.cluster.Spec.Paused:
 		return nil, errors.New("the manifest's Cluster is paused: remove spec.paused")
 	}
-	return b, r.addImportCommand(b)
+	return b, errors.Join(r.addImportCommand(b), r.encryptSecrets(b), r.assignHosts(b))
+}
+
+// encryptSecrets turns secrets encryption on, unless the manifest decides. The cluster stores its own keys, so each snapshot has them.
+func (r *run) encryptSecrets(b *blueprint) error {
+	if b.serverSpec().ServerConfig.SecretsEncryption == nil {
+		if err := b.setServerConfig("secretsEncryption", true); err != nil {
+			return err
+		}
+	}
+	if !encryption.Enabled(b.serverSpec()) {
+		r.progress.warn("the manifest turns secrets encryption off for the cluster. %s Remove that setting", snapshotsHaveKeys)
+	}
+	return nil
 }
 
 func (r *run) renderFlavor() (*manifest.Set, error) {
@@ -174,9 +188,8 @@ func (r *run) addImportCommand(b *blueprint) error {
 	return b.reload()
 }
 
-// assignHosts replaces the blueprint's hosts with those of the command line, and sets the numbers of replicas.
-func (r *run) assignHosts() error {
-	b := r.blueprint
+// assignHosts replaces the blueprint's hosts with those of the command. Hosts on the command line also set the numbers of replicas.
+func (r *run) assignHosts(b *blueprint) error {
 	for _, previous := range b.hosts {
 		b.remove(infrav1.HostKind, previous.Name)
 	}
@@ -192,6 +205,9 @@ func (r *run) assignHosts() error {
 		if !h.server && object.Spec.Pool == b.workerPool {
 			workers++
 		}
+	}
+	if !r.namesHosts() {
+		return b.reload()
 	}
 	err := setReplicas(b.find("KThreesControlPlane", b.controlPlane.Name), serversFor(len(r.servers)))
 	if b.workers != nil {

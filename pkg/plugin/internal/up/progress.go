@@ -47,6 +47,10 @@ func (p *progress) say(subject, format string, args ...any) {
 	fmt.Fprintf(p.to, "%2d:%02d %s\n", elapsed/60, elapsed%60, p.last)
 }
 
+func (p *progress) warn(format string, args ...any) {
+	fmt.Fprintln(p, "Warning:", output.OneLine(fmt.Sprintf(format, args...)))
+}
+
 func (p *progress) latest() string {
 	p.mutex.Lock()
 	defer p.mutex.Unlock()

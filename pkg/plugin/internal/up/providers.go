@@ -87,11 +87,8 @@ func (r *run) buildTag() (string, error) {
 	return strings.TrimSpace(string(tag)), err
 }
 
-// checkTools returns an error if the providers of a new cluster could not be installed.
+// checkTools returns an error if the providers could not be installed.
 func (r *run) checkTools(ctx context.Context) error {
-	if !r.isNew() {
-		return nil
-	}
 	if r.usesBuild() {
 		return r.clusterctl(ctx, "version")
 	}
@@ -102,6 +99,19 @@ func (r *run) checkTools(ctx context.Context) error {
 		if err := r.clusterctl(ctx, "generate", "provider", "--describe", "--"+flag+"=k3s:"+r.release); err != nil {
 			return fmt.Errorf("%w\nAdd the K3s providers to clusterctl.yaml: https://github.com/capk3s/capk3s/blob/main/docs/installation.md", err)
 		}
+	}
+	return nil
+}
+
+// checkToolsForRecovery returns an error if the snapshot's providers could not start on the first host, or be replaced.
+func (r *run) checkToolsForRecovery(ctx context.Context, first *host) error {
+	needsBuild := slices.Contains(r.blueprint.serverSpec().PreK3sCommands, importCommand)
+	lacksProviders := r.source.content != nil && !r.source.content.HasProviders
+	switch {
+	case needsBuild && r.build == "" && !first.hasImage:
+		return fmt.Errorf("the cluster's providers come from a checkout, and host %s lacks their image. Run make up there, and use its out/bin/clusterctl", first.name)
+	case r.usesBuild() || lacksProviders:
+		return r.checkTools(ctx)
 	}
 	return nil
 }
@@ -183,6 +193,16 @@ func (i installation) clusterctlCommands(own, image string) (commands [][]string
 	return commands
 }
 
+// missing returns the name of a provider that is not in the inventory, or "".
+func (i installation) missing() string {
+	for _, provider := range []string{"cluster-api", "bootstrap-k3s", target.ControlPlaneProvider, "infrastructure-k3s"} {
+		if !slices.Contains(i.listed, provider) {
+			return provider
+		}
+	}
+	return ""
+}
+
 // unavailable returns the name of a Deployment with the prefix that has no ready Pod, or "".
 func (i installation) unavailable(prefix string) string {
 	for n := range i.deployments {
@@ -229,14 +249,14 @@ func (r *run) installProviders(ctx context.Context) error {
 			return err
 		}
 	}
-	if found, err = r.awaitDeployments(ctx, "Waiting for the providers", ""); err != nil {
+	if _, err := r.awaitDeployments(ctx, "Waiting for the providers", ""); err != nil {
 		return err
 	}
-	return r.await(ctx, "Protecting the cluster from its own deletion", func() error { return r.configure(ctx, found) })
+	return r.await(ctx, "Protecting the cluster from its own deletion", func() error { return r.applyPolicy(ctx) })
 }
 
-// configure applies the policy of a cluster that manages itself, and lets Cluster API update its workers in place.
-func (r *run) configure(ctx context.Context, found installation) error {
+// applyPolicy applies the policy of a cluster that manages itself.
+func (r *run) applyPolicy(ctx context.Context) error {
 	namespace := r.blueprint.cluster.Namespace
 	set, err := render(config.SelfManagementPolicy, map[string]string{"CLUSTER_NAME": r.name, "CLUSTER_NAMESPACE": namespace})
 	if err != nil {
@@ -246,10 +266,17 @@ func (r *run) configure(ctx context.Context, found installation) error {
 	for i := range policy {
 		err = cmp.Or(err, r.client.Apply(ctx, client.ApplyConfigurationFromUnstructured(&policy[i]), client.FieldOwner("clusterctl-k3s"), client.ForceOwnership))
 	}
-	// A recovered cluster keeps its own choice.
-	provider := found.deployment(target.ControlPlaneProvider)
-	if err != nil || provider == nil || !r.blueprint.unfinished() || r.blueprint.snapshot() != "" {
-		return err
-	}
-	return client.IgnoreAlreadyExists(r.client.Create(ctx, existinghosts.NewExtension(provider.Namespace, namespace)))
+	return err
+}
+
+// registerExtension lets Cluster API update a new cluster's workers in place. A recovered cluster keeps its own choice.
+func (r *run) registerExtension(ctx context.Context) error {
+	return r.await(ctx, "Enabling updates in place for the workers", func() error {
+		found, err := r.readInstallation(ctx)
+		provider := found.deployment(target.ControlPlaneProvider)
+		if err != nil || provider == nil {
+			return err
+		}
+		return client.IgnoreAlreadyExists(r.client.Create(ctx, existinghosts.NewExtension(provider.Namespace, r.blueprint.cluster.Namespace)))
+	})
 }

@@ -6,9 +6,11 @@ import (
 	"fmt"
 	"net/netip"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
@@ -16,63 +18,109 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts/claim"
+	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
 // A recovery turns the cluster's backup into an unfinished one, whose first server restores the snapshot. The user's consent to erase a
-// host is recorded there as the release of its claim. Only the first host is erased before the snapshot has proven to work. The other
-// previous servers are stopped, and the recovered provider cleans them.
-
-// checkRecovered handles --snapshot while the cluster responds. It returns nil only if the cluster was recovered from that snapshot.
-func (r *run) checkRecovered(endpoint k3s.Endpoint) error {
-	var last initialization.Restore
-	if record := r.blueprint.record; record != nil && record.Restore != nil {
-		last = *record.Restore
-	}
-	if last.Result == initialization.RestoreCompleted && last.Snapshot == r.source.onHost {
-		r.progress.say(r.name, "The cluster was already recovered from this snapshot")
-		return nil
-	}
-	return fmt.Errorf("nothing was changed, because a server responds at %s, and may have newer data than the snapshot. If etcd has lost its quorum, see "+
-		"https://github.com/capk3s/capk3s/blob/main/docs/disaster-recovery.md#recover-from-quorum-loss. To discard that data, first stop K3s on all servers", endpoint)
-}
+// host is recorded there as the release of its claim. Nothing is erased before the restored cluster works: the first host's data is set
+// aside, and the other previous servers are only stopped, until the recovered provider cleans them.
 
 func (r *run) planRecovery(ctx context.Context) error {
 	b := r.blueprint
-	if b.record == nil || k3s.UsesDatastore(b.serverSpec()) {
-		return fmt.Errorf("%s is not the backup of a cluster that has run with embedded etcd", b.file)
-	}
-	if err := r.source.check(ctx, b); err != nil {
-		return err
+	if b.record == nil || k3s.UsesDatastore(b.serverSpec()) || len(r.namedServers()) == 0 {
+		return fmt.Errorf("%s is not the backup of a cluster that has run with embedded etcd on existing hosts", b.file)
 	}
 	erased := slices.DeleteFunc(slices.Clone(r.hosts), func(h *host) bool { return h.report.Claim == "" || r.keepsWorker(h) })
-	if len(erased) > 0 && !r.eraseHosts {
-		return fmt.Errorf("these hosts have data of the cluster that may be newer than the snapshot, including their volumes: %s. Save what you need, as "+
-			"https://github.com/capk3s/capk3s/blob/main/docs/restore.md#save-a-servers-data describes, and add --erase-hosts", namesOf(erased))
-	}
-	first := firstServer{snapshot: r.source.onHost, previous: r.omittedHosts()}
-	record := &initialization.Record{FirstTime: b.record.FirstTime, Network: b.record.Network, Certificates: b.record.Certificates}
-	preferred := r.hostForRestore()
-	r.dropLostObjects()
-	if err := errors.Join(r.assignHosts(), r.releaseClaims(erased), b.addSSHSecrets(r.hosts)); err != nil {
+	if err := r.checkPreviousCluster(ctx, erased); err != nil {
 		return err
 	}
-	first.host = r.firstHost(preferred).name
+	return unchanged(r.addRestoredServer(ctx, erased))
+}
+
+// checkPreviousCluster returns an error if the cluster still works, or if the user has not agreed to erase its hosts.
+func (r *run) checkPreviousCluster(ctx context.Context, erased []*host) error {
+	if endpoint := k3s.EndpointOf(r.blueprint.cluster); r.responds(ctx, endpoint) {
+		return fmt.Errorf("nothing was changed, because a server responds at %s, and may have newer data than the snapshot. If etcd has lost its quorum, "+
+			"see %s. To discard that data, first stop K3s on all servers", endpoint, quorumRunbook)
+	}
+	found := r.diagnose(ctx)
+	switch {
+	case found.fault.hasWorkingServer():
+		return fmt.Errorf("nothing was changed, because the cluster needs no recovery. %s. To discard its data, first stop K3s on all servers", found.advice)
+	case len(erased) == 0 || r.eraseHosts:
+		return nil
+	}
+	consent := fmt.Sprintf("These hosts have data of the cluster that may be newer than the snapshot, including their volumes: %s. To give it up, save what you "+
+		"need, as https://github.com/capk3s/capk3s/blob/main/docs/restore.md#save-a-servers-data describes, and add --erase-hosts", namesOf(erased))
+	isRetry := r.newest != nil && r.newest.snapshot() != ""
+	if !isRetry && (found.fault == stoppedK3s || found.fault == lostQuorum) {
+		return fmt.Errorf("nothing was changed, because the cluster may need no recovery. %s\n%s", found.advice, consent)
+	}
+	return fmt.Errorf("nothing was changed. %s", consent)
+}
+
+// addRestoredServer changes the blueprint into the unfinished backup of the recovery.
+func (r *run) addRestoredServer(ctx context.Context, erased []*host) error {
+	b := r.blueprint
+	source, err := checksum(b.file)
+	if err != nil {
+		return err
+	}
+	if err := errors.Join(r.adoptVersion(), r.adoptEncryption(ctx)); err != nil {
+		return err
+	}
+	first := firstServer{snapshot: r.source.onHost, previous: r.omittedHosts(), source: source}
+	record := &initialization.Record{FirstTime: b.record.FirstTime, Network: b.record.Network, Certificates: b.record.Certificates}
+	r.dropLostObjects()
+	if err := errors.Join(r.assignHosts(b), r.releaseClaims(erased), b.addSSHSecrets(r.hosts)); err != nil {
+		return err
+	}
+	h := r.firstHost(r.hostForRestore())
+	if err := r.checkToolsForRecovery(ctx, h); err != nil {
+		return err
+	}
+	if err := r.checkRestoreOn(ctx, h); err != nil {
+		return fmt.Errorf("host %s cannot restore the snapshot: %w", h.name, err)
+	}
+	first.host = h.name
 	return b.addFirstServer(ctx, first, record)
 }
 
-// hostForRestore returns the server that loses the least data if the snapshot does not work. The host of an earlier attempt comes
-// first, because only its cleanup ends a bootstrap that may still restore the earlier snapshot.
+// checkRestoreOn runs the checks that only the first host needs. No space becomes free there, because its previous data stays.
+func (r *run) checkRestoreOn(ctx context.Context, h *host) error {
+	if !h.hasSystemd {
+		return errors.New("it has no systemd")
+	}
+	// The host needs room for K3s, its first images, the snapshot, and the database with the copy from which etcd builds it.
+	kibibytes := 1<<20 + 3*r.source.size>>10
+	reported, err := h.call(ctx, "check_restore_host", strconv.FormatInt(kibibytes, 10))
+	switch {
+	case err != nil:
+		return err
+	case reported.has("missing"):
+		return fmt.Errorf("it has no %s. Install it", reported["missing"][0])
+	case reported.has("full"):
+		return fmt.Errorf("the disk of %s has less than %d MiB free. Free that space, or add an unused server", reported["full"][0], kibibytes>>10)
+	}
+	return nil
+}
+
+// hostForRestore prefers a server that has no data. The host of an earlier attempt comes first, because only its cleanup ends a
+// bootstrap that may still restore the earlier snapshot.
 func (r *run) hostForRestore() *host {
-	if r.blueprint.snapshot() != "" {
-		if _, attempted := r.first(); attempted != nil && attempted.server {
-			return attempted
+	servers := r.namedServers()
+	for _, isPreferred := range []func(*host) bool{
+		func(h *host) bool { return len(h.attempts) > 0 },
+		func(h *host) bool { return h.report.Claim == "" },
+	} {
+		if i := slices.IndexFunc(servers, isPreferred); i >= 0 {
+			return servers[i]
 		}
 	}
-	unused := slices.IndexFunc(r.hosts, func(h *host) bool { return h.server && h.report.Claim == "" })
-	return r.hosts[max(0, unused)]
+	return servers[0]
 }
 
 func namesOf(hosts []*host) string {
@@ -93,15 +141,25 @@ func (r *run) keepsWorker(h *host) bool {
 	return !wasServer
 }
 
-// omittedHosts warns about the backup's hosts that are not on the command line, and returns the addresses of those that were servers.
+// omittedHosts warns about the hosts that the recovered cluster lacks, and returns the addresses of those that were servers. The newest
+// backup can have more hosts than the snapshot's.
 func (r *run) omittedHosts() (servers []netip.Addr) {
 	b := r.blueprint
-	for _, previous := range b.hosts {
-		if slices.ContainsFunc(r.hosts, func(h *host) bool { return h.spec.Address == previous.Spec.Address }) {
+	known := b.hosts
+	if r.newest != nil && r.newest.sharesRoot(b.data(certs.ServerCA.SecretName(r.name), corev1.TLSCertKey)) {
+		known = slices.Concat(known, r.newest.hosts)
+	}
+	seen := map[string]bool{}
+	for _, h := range r.hosts {
+		seen[h.spec.Address] = true
+	}
+	for _, previous := range known {
+		if seen[previous.Spec.Address] {
 			continue
 		}
-		fmt.Fprintf(r.progress, "Warning: host %s leaves the cluster, but may still have its keys. It must not start K3s again: keep it off the network "+
-			"until it is reinstalled or cleaned.\n", previous.Name)
+		seen[previous.Spec.Address] = true
+		r.progress.warn("host %s leaves the cluster, but may still have its keys. It must not start K3s again: keep it off the network "+
+			"until it is reinstalled or cleaned.", previous.Name)
 		if address, err := netip.ParseAddrPort(previous.Spec.Address); err == nil && previous.Spec.Pool == b.serverPool() {
 			servers = append(servers, address.Addr())
 		}
@@ -128,9 +186,9 @@ func (r *run) dropLostObjects() {
 	}
 	b.remove("Secret", clustersecret.RecordsSecretName(r.name))
 	for _, record := range []string{controlplanev1.InPlaceUpdateAnnotation, controlplanev1.RemediationInProgressAnnotation} {
-		unstructured.RemoveNestedField(b.find("KThreesControlPlane", b.controlPlane.Name).Object, "metadata", "annotations", record)
+		unstructured.RemoveNestedField(b.controlPlaneFields(), "metadata", "annotations", record)
 	}
-	unstructured.RemoveNestedField(b.find("KThreesControlPlane", b.controlPlane.Name).Object, "spec", "restore")
+	unstructured.RemoveNestedField(b.controlPlaneFields(), "spec", "restore")
 	unstructured.RemoveNestedField(b.find(clusterv1.ClusterKind, r.name).Object, "spec", "paused")
 }
 
@@ -154,45 +212,4 @@ func (r *run) isReleased(h *host) bool {
 	}
 	recorded := claim.Of(object)
 	return recorded.Phase == claim.Released && recorded.ID == h.report.Claim
-}
-
-// clearTheWay stops all that remains of the previous cluster, and leaves the first host unused, with the snapshot.
-func (r *run) clearTheWay(ctx context.Context, first *host) error {
-	if r.source.file != "" {
-		announce := func() { r.progress.say(first.name, "Copying the snapshot") }
-		if err := first.copyFile(ctx, r.source.file, r.source.onHost, announce); err != nil {
-			return fmt.Errorf("host %s: %w", first.name, err)
-		}
-	}
-	err := onEach(r.hosts, func(h *host) (err error) {
-		switch {
-		case r.isReleased(h):
-			r.progress.say(h.name, "Stopping K3s and all Pods")
-			_, err = h.call(ctx, "stop_k3s", h.report.Claim, "*")
-		case r.keepsWorker(h):
-			// Its providers would connect to the restored API, and act on the snapshot's objects.
-			r.progress.say(h.name, "Stopping K3s and the providers. Other Pods keep running")
-			_, err = h.call(ctx, "stop_k3s", h.report.Claim, "capi-*")
-		}
-		return err
-	})
-	if err != nil || !r.isReleased(first) {
-		return err
-	}
-	return onEach([]*host{first}, func(h *host) error {
-		r.progress.say(h.name, "Erasing the previous server")
-		return h.erase(ctx, h.report.Claim)
-	})
-}
-
-// reportFailedRestore tells the user about a failed attempt, which the bootstrap would repeat silently for 15 minutes.
-func (r *run) reportFailedRestore(ctx context.Context, h *host) {
-	if r.blueprint.snapshot() == "" {
-		return
-	}
-	// The caller's next poll reports a lost connection.
-	if reported, _ := h.call(ctx, "check_restore"); reported["failed"] != nil {
-		r.progress.say(h.name, "The restore failed, and the host keeps trying. Its /run/k3s-restore.log has the cause. To use a different snapshot, "+
-			"interrupt the command, and run it again")
-	}
 }

@@ -89,6 +89,9 @@ type firstServer struct {
 	// snapshot is empty for a new cluster. previous are the addresses of servers that must not respond before it is restored.
 	snapshot string
 	previous []netip.Addr
+
+	// source is the value of [sourceAnnotation], or empty for a new cluster.
+	source string
 }
 
 // addFirstServer adds the objects that the providers would have created for the server, and completes the record.
@@ -103,6 +106,9 @@ func (b *blueprint) addFirstServer(ctx context.Context, first firstServer, recor
 		clusterv1.MachineControlPlaneNameLabel: format.MustFormatValue(b.controlPlane.Name),
 	}}
 	sshMachine := b.newSSHMachine(meta, first.host)
+	if first.source != "" {
+		sshMachine.Annotations[sourceAnnotation] = first.source
+	}
 	config := b.newConfig(meta, first.snapshot, record.Network)
 	data, err := b.newDataSecret(ctx, config, first.previous)
 	if err != nil {

@@ -1,23 +1,26 @@
 package up
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"os"
-	"path/filepath"
-	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
-	"k8s.io/client-go/tools/clientcmd"
 
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/internal/remote/sshauth"
 	"github.com/capk3s/capk3s/internal/remote/sshclient"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/backup"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/hosts"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 )
 
@@ -36,6 +39,9 @@ type session struct {
 	progress *progress
 	keys     userKeys
 	hosts    []*host
+
+	// temporary is a directory that is deleted when the command ends, or empty.
+	temporary string
 }
 
 // systems are the parts that tests replace.
@@ -62,7 +68,7 @@ func serverResponds(ctx context.Context, endpoint k3s.Endpoint) bool {
 }
 
 func (s *session) addFlags(cmd *cobra.Command) {
-	cmd.Flags().StringVar(&s.backupFile, "backup", "", "The backup of an existing cluster. Defaults to the newest NAME-TIME.age in the current directory.")
+	cmd.Flags().StringVar(&s.backupFile, "backup", "", "The backup of an existing cluster. Defaults to the newest one in the current directory that fits.")
 	cmd.Flags().StringVar(&s.keyFile, "ssh-key", "", "The private key with which to log in. Defaults to the keys that ssh uses, including those of ssh-agent.")
 	s.vault.AddFlags(cmd)
 }
@@ -89,20 +95,7 @@ func (s *session) end() {
 		h.disconnect()
 	}
 	s.keys.close()
-}
-
-func (s *session) kubeconfigFile() string { return filepath.Join(s.directory, s.name+".kubeconfig") }
-
-// checkKubeconfigFile returns an error if the file exists, and belongs to a different cluster.
-func (s *session) checkKubeconfigFile(b *blueprint) error {
-	file := s.kubeconfigFile()
-	if !fileExists(file) {
-		return nil
-	}
-	if config, err := clientcmd.BuildConfigFromFlags("", file); err == nil && b.file != "" && b.sharesRoot(config.CAData) {
-		return nil
-	}
-	return fmt.Errorf("%s exists, and no backup in this directory belongs to it. Move the file away, or name the backup of its cluster with --backup", file)
+	_ = os.RemoveAll(s.temporary) // An empty path is ignored.
 }
 
 // connectToCluster sends no request.
@@ -110,50 +103,68 @@ func (s *session) connectToCluster(namespace string) (*target.Management, error)
 	return s.connect(target.Access{Kubeconfig: s.kubeconfigFile(), Namespace: namespace, Timeout: cli.RequestTimeout})
 }
 
-const timeFormat = "20060102-150405"
-
-// newestBackup returns the newest file that "up" has written for the cluster, or "".
-func (s *session) newestBackup() (string, error) {
-	entries, err := os.ReadDir(filepath.Join(s.directory, "."))
-	if err != nil {
-		return "", fmt.Errorf("looking for a backup: %w", err)
+// host returns nil if the command has no such host.
+func (s *session) host(name string) *host {
+	if i := slices.IndexFunc(s.hosts, func(h *host) bool { return h.name == name }); i >= 0 {
+		return s.hosts[i]
 	}
-	name := regexp.MustCompile(`^` + s.name + `-\d{8}-\d{6}\.age$`)
-	for _, entry := range slices.Backward(entries) {
-		if name.MatchString(entry.Name()) {
-			return filepath.Join(s.directory, entry.Name()), nil
+	return nil
+}
+
+func (s *session) namedServers() []*host {
+	return slices.DeleteFunc(slices.Clone(s.hosts), func(h *host) bool { return !h.server })
+}
+
+// hostsOf returns the hosts of a backup, the servers first.
+func (s *session) hostsOf(b *blueprint) ([]*host, error) {
+	var servers, workers []*host
+	for _, object := range b.hosts {
+		h, err := s.hostOf(b, object)
+		switch {
+		case err != nil:
+			return nil, fmt.Errorf("nothing was changed, because host %s cannot be used: %w", object.Name, err)
+		case h.server:
+			servers = append(servers, h)
+		default:
+			workers = append(workers, h)
 		}
 	}
-	return "", nil
+	return slices.Concat(servers, workers), nil
 }
 
-// nextBackup returns a name that sorts after all earlier backups, even if the clock was set back.
-func (s *session) nextBackup() (string, error) {
-	newest, err := s.newestBackup()
-	when := time.Now().UTC()
-	if newest != "" {
-		stamp := newest[len(newest)-len(timeFormat+".age") : len(newest)-len(".age")]
-		if last, err := time.Parse(timeFormat, stamp); err == nil && when.Before(last.Add(time.Second)) {
-			when = last.Add(time.Second)
+// hostOf returns a host that is verified with the key in a backup.
+func (s *session) hostOf(b *blueprint, object *infrav1.KThreesSSHHost) (*host, error) {
+	h := &host{name: object.Name, server: object.Spec.Pool == b.serverPool(), spec: object.Spec, dial: s.dial}
+	h.spec.NodeIPs = nil
+	address, err := sshauth.HostPort(object.Spec.Address)
+	if err == nil {
+		h.trust, err = sshauth.TrustFor(b.data(object.Spec.SecretName, infrav1.KnownHostsKey), address)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("it cannot be verified: %w", err)
+	}
+	if own, err := sshauth.ParsePrivateKey(b.data(object.Spec.SecretName, infrav1.PrivateKeyKey)); err == nil {
+		h.signers = append(h.signers, own)
+	}
+	// The user's keys still work on a host that lacks the cluster's.
+	h.signers = append(h.signers, s.keys.forHost(hosts.Resolver{Home: s.home}.DefaultKeyFiles())...)
+	return h, nil
+}
+
+// commandWithHosts returns the command "up" with all hosts of a backup.
+func (s *session) commandWithHosts(b *blueprint) string {
+	var servers, workers []string
+	for _, object := range b.hosts {
+		argument := object.Name + "=" + cmp.Or(object.Spec.User, "root") + "@" + strings.TrimSuffix(object.Spec.Address, ":22")
+		if object.Spec.Pool == b.serverPool() {
+			servers = append(servers, argument)
+		} else {
+			workers = append(workers, argument)
 		}
 	}
-	return filepath.Join(s.directory, s.name+"-"+when.Format(timeFormat)+".age"), err
-}
-
-func (s *session) readBackup(ctx context.Context, file string) (*blueprint, error) {
-	objects, err := s.vault.Read(ctx, file, s.namespace, s.progress)
-	if err != nil {
-		return nil, err
+	words := []string{s.name, "--servers", strings.Join(servers, ",")}
+	if len(workers) > 0 {
+		words = append(words, "--workers", strings.Join(workers, ","))
 	}
-	b, err := newBlueprint(objects, s.name)
-	if err != nil {
-		return nil, fmt.Errorf("%s cannot be used: %w", file, err)
-	}
-	b.file = file
-	return b, nil
-}
-
-func fileExists(name string) bool {
-	_, err := os.Lstat(name)
-	return err == nil
+	return "clusterctl k3s up " + output.ShellWords(words...)
 }

@@ -2,29 +2,35 @@ package up
 
 import (
 	"archive/zip"
-	"bytes"
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
+	"strconv"
 	"strings"
+	"time"
 
-	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	"github.com/capk3s/capk3s/pkg/k3s"
-	"github.com/capk3s/capk3s/pkg/snapshot"
-	"github.com/capk3s/capk3s/pkg/token"
+	"github.com/capk3s/capk3s/internal/etcdsnapshot"
+	"github.com/capk3s/capk3s/internal/input/backupfile"
 )
 
 // snapshotSource is the snapshot of a recovery.
 type snapshotSource struct {
 	// file is empty for a snapshot in the bucket.
-	file string
+	file      string
+	encrypted bool
 
 	// onHost is the path of the file's copy on the first host, or the name in the bucket.
 	onHost string
+
+	// database is an uncompressed and verified copy on this computer, once the snapshot has been opened.
+	database string
+	size     int64
+
+	// content is nil until the snapshot has been read, and if this computer cannot download it.
+	content *etcdsnapshot.Content
 }
 
 func findSnapshot(name string) (snapshotSource, error) {
@@ -33,14 +39,14 @@ func findSnapshot(name string) (snapshotSource, error) {
 		return snapshotSource{}, nil
 	case name == "latest":
 		return snapshotSource{}, errors.New("--snapshot needs a name, because the backup does not list newer snapshots. Look it up in the bucket")
-	case !fileExists(name) && !strings.ContainsAny(name, `/\`):
+	case !fileExists(name) && !strings.ContainsAny(name, `/\`) && !strings.HasSuffix(name, backupSuffix):
 		return snapshotSource{onHost: name}, nil
 	}
 	sum, err := checksum(name)
 	if err != nil {
 		return snapshotSource{}, fmt.Errorf("reading the snapshot: %w", err)
 	}
-	source := snapshotSource{file: name, onHost: ownDirectory + "/snapshot-" + sum[:16]}
+	source := snapshotSource{file: name, encrypted: isEncrypted(name), onHost: ownDirectory + "/snapshot-" + sum[:16]}
 	if archive, err := zip.OpenReader(name); err == nil {
 		defer archive.Close()
 		source.onHost += ".zip"
@@ -48,82 +54,115 @@ func findSnapshot(name string) (snapshotSource, error) {
 	return source, nil
 }
 
-// check returns an error if the snapshot is known not to work with the backup.
-func (s snapshotSource) check(ctx context.Context, b *blueprint) error {
-	tokens, err := token.Stored(ctx, b.store(), client.ObjectKeyFromObject(b.cluster))
+func isEncrypted(name string) bool {
+	file, err := os.Open(name)
 	if err != nil {
-		return err
+		return false
 	}
-	hash := k3s.TokenHash(tokens.Server)
-	wrongToken := fmt.Errorf("the snapshot was not saved with the token in %s. Use a snapshot and a backup of the same cluster, with no token rotation between them", b.file)
-	if s.file != "" {
-		switch found, err := s.hasKey("/bootstrap/" + hash); {
-		case err != nil:
-			return fmt.Errorf("%s is not a complete etcd snapshot: %w", s.file, err)
-		case !found:
-			return wrongToken
-		}
+	defer file.Close()
+	head := make([]byte, 256)
+	n, _ := io.ReadFull(file, head) // A short file is not encrypted.
+	return backupfile.IsEncrypted(head[:n])
+}
+
+// savedAt returns the time in the name of a snapshot in the bucket, or the zero time.
+func (s snapshotSource) savedAt() time.Time {
+	name := strings.TrimSuffix(s.onHost, ".zip")
+	seconds, err := strconv.ParseInt(name[strings.LastIndex(name, "-")+1:], 10, 64)
+	if err != nil {
+		return time.Time{}
+	}
+	return time.Unix(seconds, 0)
+}
+
+// openSnapshotFile decrypts, unpacks and reads the file of --snapshot, unless that is done.
+func (r *run) openSnapshotFile(ctx context.Context) (err error) {
+	file := r.source.file
+	if r.source.content != nil {
 		return nil
 	}
-	if snapshot.SettingsOf(b.controlPlane).Bucket == nil {
-		return fmt.Errorf("there is no file %s, and the cluster has no bucket", s.onHost)
+	if r.source.encrypted {
+		file, err = r.temporaryFile(func(to io.Writer) error { return r.vault.Decrypt(ctx, r.source.file, to, r.progress) })
+		if err != nil {
+			return err
+		}
 	}
-	recorded, _ := snapshot.RecordOf(b.controlPlane) // The snapshot is usually newer than the record.
-	if known := snapshot.Find(recorded, s.onHost); known != nil && known.TokenHash != "" && known.TokenHash != hash {
-		return wrongToken
+	if err := r.readSnapshot(file); err != nil {
+		return fmt.Errorf("%s is not a complete etcd snapshot: %w. Name a file such as %s-TIME%s, or copy the snapshot again", r.source.file, err, r.name, snapshotSuffix)
 	}
 	return nil
 }
 
-func (s snapshotSource) hasKey(key string) (bool, error) {
-	if !strings.HasSuffix(s.onHost, ".zip") {
-		file, err := os.Open(s.file)
-		if err != nil {
-			return false, err
-		}
-		defer file.Close()
-		return scanDatabase(file, []byte(key))
+func (r *run) readSnapshot(name string) (err error) {
+	if name, err = r.unpack(name); err != nil {
+		return err
 	}
-	archive, err := zip.OpenReader(s.file)
+	file, err := os.Open(name)
 	if err != nil {
-		return false, err
+		return err
+	}
+	defer file.Close()
+	if r.source.size, err = etcdsnapshot.Verify(file); err != nil {
+		return err
+	}
+	r.source.database = name
+	r.source.content, err = etcdsnapshot.Read(name)
+	return err
+}
+
+// unpack returns the content of a compressed snapshot as a temporary file, and any other file as it is.
+func (r *run) unpack(name string) (string, error) {
+	archive, err := zip.OpenReader(name)
+	if err != nil {
+		return name, nil //nolint:nilerr // The file is not compressed.
 	}
 	defer archive.Close()
 	if len(archive.File) != 1 {
-		return false, errors.New("the archive must contain exactly one file")
+		return "", errors.New("the archive must contain exactly one file")
 	}
 	content, err := archive.File[0].Open()
 	if err != nil {
-		return false, err
+		return "", err
 	}
 	defer content.Close()
-	return scanDatabase(content, []byte(key))
+	return r.temporaryFile(func(to io.Writer) error {
+		_, err := io.Copy(to, content)
+		return err
+	})
 }
 
-// scanDatabase reports whether a snapshot contains a text. It fails unless the snapshot ends with the checksum of its content, as etcd
-// writes it.
-func scanDatabase(content io.Reader, wanted []byte) (found bool, _ error) {
-	hash := sha256.New()
-	// The end of each part is kept, because it may be the checksum or the start of the text.
-	kept := max(sha256.Size, len(wanted))
-	buffer := make([]byte, 0, 1<<20)
-	for {
-		n, err := io.ReadFull(content, buffer[len(buffer):cap(buffer)])
-		buffer = buffer[:len(buffer)+n]
-		found = found || bytes.Contains(buffer, wanted)
-		if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
-			break
+// temporaryFile returns a private file that is deleted when the command ends. etcd's database cannot be read as a stream.
+func (s *session) temporaryFile(write func(io.Writer) error) (_ string, err error) {
+	if s.temporary == "" {
+		if s.temporary, err = os.MkdirTemp("", "clusterctl-k3s-"); err != nil {
+			return "", err
 		}
-		if err != nil {
-			return false, err
+	}
+	file, err := os.CreateTemp(s.temporary, "snapshot-")
+	if err != nil {
+		return "", err
+	}
+	err = errors.Join(write(file), file.Close())
+	if failed, found := errors.AsType[*os.PathError](err); found && filepath.Dir(failed.Path) == s.temporary {
+		err = fmt.Errorf("%w. Set TMPDIR to a directory with room for the snapshot", err)
+	}
+	return file.Name(), err
+}
+
+// copySnapshot copies a local snapshot to the first host. K3s downloads one in the bucket itself.
+func (r *run) copySnapshot(ctx context.Context) error {
+	machine, first := r.first()
+	if r.source.file == "" || first.report.Claim == machine.Spec.ProviderID {
+		return nil
+	}
+	file := r.source.file
+	if r.source.encrypted {
+		if err := r.openSnapshotFile(ctx); err != nil {
+			return err
 		}
-		hash.Write(buffer[:len(buffer)-kept])
-		buffer = append(buffer[:0], buffer[len(buffer)-kept:]...)
+		file = r.source.database
 	}
-	end := max(0, len(buffer)-sha256.Size)
-	hash.Write(buffer[:end])
-	if !bytes.Equal(hash.Sum(nil), buffer[end:]) {
-		return false, errors.New("its checksum is wrong. Copy it again")
-	}
-	return found, nil
+	return onEach([]*host{first}, func(h *host) error {
+		return h.copyFile(ctx, file, r.source.onHost, func() { r.progress.say(h.name, "Copying the snapshot") })
+	})
 }

@@ -5,7 +5,6 @@ import (
 	"context"
 	"slices"
 
-	admissionv1 "k8s.io/api/admissionregistration/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -39,9 +38,6 @@ func withRecoveryTaint(config *bootstrapv1.KThreesConfig) *bootstrapv1.KThreesCo
 
 // removeStaleObjects deletes the snapshot's copy of the cluster, and then lets Pods run again.
 func (r *run) removeStaleObjects(ctx context.Context) error {
-	if r.blueprint.snapshot() == "" {
-		return nil
-	}
 	machine, first := r.first()
 	isTaint := func(taint corev1.Taint) bool { return taint.Key == recoveryTaint }
 	err := r.await(ctx, "Deleting the stale objects of the snapshot", func() error {
@@ -51,9 +47,9 @@ func (r *run) removeStaleObjects(ctx context.Context) error {
 			return err
 		}
 		for _, step := range []func() error{
-			func() error { return r.bypassWebhooks(ctx, true) },
+			func() error { return setBypass(ctx, r.client, true, isProviders) },
 			func() error { return r.deleteClusterObjects(ctx) },
-			func() error { return r.bypassWebhooks(ctx, false) },
+			func() error { return setBypass(ctx, r.client, false, isProviders) },
 			func() error { return r.deleteStaleNodes(ctx) },
 			func() error { return r.client.Get(ctx, key, node) },
 		} {
@@ -77,33 +73,6 @@ func (r *run) removeStaleObjects(ctx context.Context) error {
 		}
 		return err
 	})
-}
-
-// bypassWebhooks disables or enables Cluster API's webhooks, which reject every change while their Pod is not running.
-func (r *run) bypassWebhooks(ctx context.Context, bypass bool) error {
-	never := admissionv1.MatchCondition{Name: recoveryTaint, Expression: "false"}
-	change := func(matchConditions *[]admissionv1.MatchCondition) {
-		*matchConditions = slices.DeleteFunc(*matchConditions, func(c admissionv1.MatchCondition) bool { return c == never })
-		if bypass {
-			*matchConditions = append(*matchConditions, never)
-		}
-	}
-	mutating, validating := &admissionv1.MutatingWebhookConfigurationList{}, &admissionv1.ValidatingWebhookConfigurationList{}
-	core := client.MatchingLabels{clusterv1.ProviderNameLabel: "cluster-api"}
-	err := cmp.Or(r.client.List(ctx, mutating, core), r.client.List(ctx, validating, core))
-	for _, config := range mutating.Items {
-		for i := range config.Webhooks {
-			change(&config.Webhooks[i].MatchConditions)
-		}
-		err = cmp.Or(err, r.client.Update(ctx, &config))
-	}
-	for _, config := range validating.Items {
-		for i := range config.Webhooks {
-			change(&config.Webhooks[i].MatchConditions)
-		}
-		err = cmp.Or(err, r.client.Update(ctx, &config))
-	}
-	return err
 }
 
 // deleteClusterObjects keeps only the Cluster, because the garbage collector would delete the add-ons that it owns.

@@ -47,6 +47,7 @@ func TestUp_ResumesAfterEachStepWithTheSameKeys(t *testing.T) {
 	first := s.hosts[0]
 	assert.Equal(t, "installed\n", first.Read(taskhost.Starts))
 	assert.Equal(t, string(s.secret("lab-ca")[corev1.TLSCertKey]), first.Read(serverCAFile))
+	assert.Contains(t, first.Read(taskhost.Config), "secrets-encryption: true")
 	assert.Contains(t, first.Read(taskhost.Config), string(s.secret("lab-token")["value"]))
 	assert.NotContains(t, output, string(s.secret("lab-token")["value"]))
 	assert.Equal(t, "the image", first.Read(taskhost.DataDir+"/agent/images/capk3s-v0.9.0-dev-1.tar.gz"))
@@ -79,6 +80,7 @@ func TestUp_ChecksEverythingBeforeAnyChange(t *testing.T) {
 		"--servers pi1 --version 1.36":         "--version is invalid",
 		"--servers pi1 --erase-hosts":          "only to a recovery",
 		"--servers pi1 --snapshot a":           "needs the cluster's backup",
+		"--cancel-recovery":                    "no unfinished recovery",
 		"--servers pi1 -f ./deployment.yaml":   "does not describe the cluster",
 		"--servers pi1 --ssh-key ./admin.conf": "omit --ssh-key",
 	} {
@@ -111,10 +113,47 @@ func TestUp_DryRunPrintsAManifestThatItAccepts(t *testing.T) {
 	}
 	printed := manifestOf("")
 	assert.Contains(t, printed, "host: 192.0.2.11")
+	assert.Contains(t, printed, "secretsEncryption: true")
 	s.write("printed.yaml", printed)
 	assert.Equal(t, printed, manifestOf("-f ./printed.yaml"))
 	assert.Equal(t, before, s.hostFiles())
 	assert.Empty(t, s.backups())
+}
+
+func TestUp_DryRunListsThePhasesOfEachMode(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 2)
+	const creation, recovery = "-f ./lab.yaml --servers pi1", "--snapshot ./snapshot --erase-hosts"
+	preview := func(arguments, description string, erasing int) {
+		t.Helper()
+		hosts, files := s.hostFiles(), s.files()
+		output := s.up(arguments + " --dry-run")
+		assert.Contains(t, output, "would "+description+":\n  1. ")
+		assert.Equal(t, erasing, strings.Count(output, "(ERASES DATA)"), output)
+		assert.Equal(t, hosts, s.hostFiles())
+		assert.Equal(t, files, s.files())
+	}
+	preview(creation, "create the cluster", 0)
+	s.interrupt(creation, "Installing K3s")
+	preview(creation, "resume the creation of the cluster", 0)
+	s.up(creation)
+	require.NoError(t, os.Remove(s.path("lab.kubeconfig")))
+	preview("--workers pi2", "add hosts to the cluster, and update its providers", 0)
+	preview("", "back up the cluster", 0)
+	s.write("snapshot", s.snapshot())
+	s.running.Store(false)
+	preview(recovery, "recover the cluster", 3)
+	s.interrupt(recovery, "Installing K3s")
+	preview(recovery, "resume the recovery of the cluster", 3)
+	preview("--cancel-recovery", "cancel the recovery of the cluster", 1)
+}
+
+func TestUp_WarnsWhileTheClusterDoesNotEncryptItsSecrets(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 1)
+	output := s.up(s.editManifest("    serverConfig:\n", "    serverConfig:\n      secretsEncryption: false\n") + "--servers pi1")
+	assert.Contains(t, output, "Warning: the manifest turns secrets encryption off")
+	assert.Contains(t, s.up(""), "as secret as its keys")
 }
 
 func TestUp_AddsHostsAndRemovesNone(t *testing.T) {
@@ -142,7 +181,7 @@ func TestUp_NeverInitializesAClusterTwice(t *testing.T) {
 	const arguments = "-f ./lab.yaml --servers pi1"
 	s.up(arguments)
 	s.hosts[0].Run("sh", "/var/lib/cluster-api-k3s/cleanup.sh", "--force")
-	assert.Contains(t, s.refuse(arguments), "does not respond")
+	assert.Contains(t, s.refuse(arguments), "The servers are lost")
 	require.NoError(t, os.Remove(s.backups()[1]))
 	assert.Contains(t, s.refuse(arguments), "has already run")
 }

@@ -1,0 +1,58 @@
+package up
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	corev1 "k8s.io/api/core/v1"
+)
+
+func TestDiagnose_AdvisesARecoveryOnlyForLostServers(t *testing.T) {
+	t.Parallel()
+	for want, cases := range map[fault][][]serverState{
+		networkFault:    {{reachesEndpoint}, {stopped, ready, reachesEndpoint}},
+		missingEndpoint: {{ready, ready, unreachable}},
+		stoppedK3s:      {{stopped}, {running, stopped, withoutData}, {stopped, unreachable, unreachable}},
+		lostQuorum:      {{running}, {running, unreachable, unreachable}, {running, withoutData, withoutData}},
+		serversAway:     {{unreachable}, {withoutData, withoutData, unreachable}},
+		lostServers:     {{withoutData}, {withoutData, withoutData, withoutData}},
+	} {
+		for _, states := range cases {
+			s := survey{cluster: "lab", servers: map[serverState][]string{}}
+			for _, state := range states {
+				s.servers[state] = append(s.servers[state], "pi")
+			}
+			found := s.diagnose()
+			assert.Equal(t, want, found.fault, states)
+			assert.Equal(t, want == lostServers, strings.Contains(found.advice, "--snapshot"), found.advice)
+			assert.NotContains(t, found.advice, "k3s down")
+		}
+	}
+}
+
+func TestUp_AsksTheServersWhyTheEndpointIsSilent(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 2)
+	s.up("-f ./lab.yaml --servers pi1,pi2")
+	s.join(2, s.secret("lab-ca")[corev1.TLSCertKey])
+	s.write("snapshot", s.snapshot())
+	s.running.Store(false)
+	assert.Contains(t, s.refuse(""), "K3s is stopped on pi1, pi2")
+
+	first := s.hosts[0]
+	first.Write("/test/state", "activating\n")
+	route, _ := s.routes.LoadAndDelete("192.0.2.12:22")
+	assert.Contains(t, s.refuse("--servers pi1"), "K3s runs on pi1, but etcd has no quorum. First restore the power or the network of pi2")
+	first.Write("/test/ready", "")
+	assert.Contains(t, s.refuse(""), "nothing serves the endpoint")
+	first.Write("/test/endpoint", "")
+	assert.Contains(t, s.refuse(""), "The cluster works")
+	assert.Contains(t, s.refuse("--servers pi1 --erase-hosts --snapshot ./snapshot"), "the cluster needs no recovery")
+
+	first.Run("sh", "/var/lib/cluster-api-k3s/cleanup.sh", "--force")
+	assert.Contains(t, s.refuse(""), "may still have the data")
+	s.routes.Store("192.0.2.12:22", route)
+	s.hosts[1].Remove(databaseFile[:strings.Index(databaseFile, "/member")])
+	assert.Contains(t, s.refuse(""), "run: clusterctl k3s up lab --snapshot "+snapshotBeside(s.backups()[1]))
+}

@@ -1,0 +1,148 @@
+package up
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/pkg/k3s"
+)
+
+// mode is what one call of "up" does. It follows from the flags and the cluster's newest backup.
+type mode int
+
+const (
+	creation mode = iota
+	resumedCreation
+	// hostAddition also repairs and upgrades the providers.
+	hostAddition
+	backupOnly
+	recovery
+	resumedRecovery
+	cancellation
+)
+
+// load selects the mode, and reads the objects that it works with. A recovery selects its backup later, from the snapshot.
+func (r *run) load(ctx context.Context) (err error) {
+	if r.eraseHosts && r.snapshot == "" {
+		return errors.New("--erase-hosts applies only to a recovery with --snapshot")
+	}
+	if r.source, err = findSnapshot(r.snapshot); err != nil {
+		return err
+	}
+	newest, err := r.newestBackup()
+	if err != nil {
+		return err
+	}
+	if file := cmp.Or(newest, r.backupFile); file != "" {
+		if r.newest, err = r.readBackup(ctx, file); err != nil {
+			return err
+		}
+	}
+	if r.mode, err = r.selectMode(ctx); err != nil || r.mode == recovery {
+		return err
+	}
+	b := r.newest
+	switch {
+	case r.mode == creation:
+		b, err = r.readManifest(ctx)
+	case !b.unfinished() && r.backupFile != "" && r.backupFile != b.file:
+		b, err = r.readBackup(ctx, r.backupFile)
+	}
+	if err != nil {
+		return err
+	}
+	return r.use(b)
+}
+
+func (r *run) selectMode(ctx context.Context) (mode, error) {
+	b := r.newest
+	isRecovering := b != nil && b.snapshot() != ""
+	switch {
+	case r.cancelRecovery && !isRecovering:
+		return 0, fmt.Errorf("this directory has no unfinished recovery of cluster %s. A recovery that has finished cannot be canceled", r.name)
+	case r.cancelRecovery:
+		return cancellation, nil
+	case r.snapshot != "":
+		return r.selectRecoveryMode(ctx)
+	case isRecovering:
+		return 0, fmt.Errorf("%s belongs to an unfinished recovery. To finish it, run the command with --snapshot again. To undo it, run: %s", b.file, r.cancelCommand())
+	case b == nil && len(r.servers) == 0:
+		return 0, errors.New("--servers is missing: name the hosts, such as --servers admin@192.0.2.11")
+	case b == nil:
+		return creation, nil
+	case b.unfinished() && r.namesHosts():
+		return resumedCreation, nil
+	}
+	return r.modeOfCompleteCluster(), nil
+}
+
+func (r *run) modeOfCompleteCluster() mode {
+	if r.namesHosts() {
+		return hostAddition
+	}
+	return backupOnly
+}
+
+func (r *run) selectRecoveryMode(ctx context.Context) (mode, error) {
+	b := r.newest
+	switch {
+	case r.namesHosts() && len(r.servers) == 0:
+		return 0, errors.New("--servers is missing: name all hosts of the recovered cluster, or none to use those of the backup")
+	case b == nil:
+		return recovery, nil
+	case b.wasRecoveredFrom(r.source) && r.responds(ctx, k3s.EndpointOf(b.cluster)):
+		r.progress.say(r.name, "The cluster was already recovered from this snapshot")
+		return r.modeOfCompleteCluster(), nil
+	case b.snapshot() != r.source.onHost:
+		return recovery, nil
+	}
+	resumable, err := r.canResumeRecovery(ctx)
+	if resumable {
+		return resumedRecovery, err
+	}
+	return recovery, err
+}
+
+func (b *blueprint) wasRecoveredFrom(source snapshotSource) bool {
+	if b.record == nil || b.record.Restore == nil {
+		return false
+	}
+	return b.record.Restore.Result == initialization.RestoreCompleted && b.record.Restore.Snapshot == source.onHost
+}
+
+// namesHosts reports whether the command line has hosts. Otherwise they come from the backup.
+func (r *run) namesHosts() bool { return len(r.servers)+len(r.workers) > 0 }
+
+// use makes the command work with a manifest or a backup. It returns an error if the command line contradicts that backup.
+func (r *run) use(b *blueprint) (err error) {
+	r.blueprint = b
+	if err := r.checkKubeconfigFile(b); err != nil || r.mode == creation {
+		return err
+	}
+	recovers := r.mode == recovery || r.mode == resumedRecovery
+	switch endpoint := b.cluster.Spec.ControlPlaneEndpoint.Host; {
+	case r.endpoint != "" && r.endpoint != endpoint:
+		return fmt.Errorf("the cluster in %s has the endpoint %s, which cannot change: remove --endpoint", b.file, endpoint)
+	case !recovers && b.clusterKey() == nil:
+		return fmt.Errorf("the cluster in %s was not created by this command, so it can only be recovered, with --snapshot", b.file)
+	}
+	r.progress.say(r.name, "Continuing from %s", b.file)
+	ignoresVersion := r.version != "" && !recovers
+	if r.manifest != "" || ignoresVersion {
+		r.progress.say(r.name, "The cluster keeps its settings, because --filename and --version apply only to a new cluster")
+	}
+	if !r.namesHosts() && r.mode != backupOnly {
+		r.hosts, err = r.hostsOf(b)
+		return err
+	}
+	if key := b.clusterKey(); key != nil {
+		for _, h := range r.hosts {
+			h.signers = slices.Insert(h.signers, 0, key)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,102 @@
+package up
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"slices"
+)
+
+// phase is one step of a mode. Each is safe to repeat.
+type phase struct {
+	title  string
+	effect effect
+	run    func(context.Context) error
+}
+
+type effect int
+
+const (
+	// checks change nothing, and also run with --dry-run.
+	checks effect = iota
+	changes
+	erases
+)
+
+// phases returns the mode's description and its steps. No host is changed until the backup is written.
+func (r *run) phases() (description string, _ []phase) {
+	var (
+		checkHosts     = phase{"Check the hosts", checks, r.checkHosts}
+		checkResumable = phase{"Check that the unfinished command can continue", checks, r.checkResumable}
+		writeKeys      = phase{"Write the keys and the first server's Machine to a backup", changes, r.writeKeys}
+		prepareHosts   = phase{"Give the hosts the cluster's SSH key and the providers' image", changes, r.prepareHosts}
+		openCluster    = phase{"Wait for the API", changes, r.openCluster}
+		install        = phase{"Install or upgrade the providers", changes, r.installProviders}
+		addHosts       = phase{"Add the new hosts", changes, r.addHosts}
+		awaitCluster   = phase{"Wait for all hosts to join", changes, r.awaitCluster}
+		backUp         = phase{"Write a backup and a copy of a snapshot", changes, r.finish}
+	)
+	create := []phase{
+		prepareHosts,
+		{"Start the first server", changes, r.startFirstServer},
+		openCluster,
+		install,
+		{"Let Cluster API update the workers in place", changes, r.registerExtension},
+		{"Hand the cluster over to its own providers", changes, r.handOver},
+		addHosts, awaitCluster, backUp,
+	}
+	restore := []phase{
+		prepareHosts,
+		{"Copy the snapshot to the first server", changes, r.copySnapshot},
+		{"Stop K3s on the previous servers and the workers", changes, r.stopPreviousCluster},
+		{"Set the first server's previous data aside, and erase any earlier attempt", erases, r.clearFirstHost},
+		{"Restore the snapshot on the first server", changes, r.startRestoredServer},
+		{"Bypass the admission webhooks", changes, r.bypassUsersWebhooks},
+		openCluster,
+		{"Delete the snapshot's stale Machines and Nodes, and start the workers", changes, r.removeStaleObjects},
+		install,
+		{"Hand the cluster over to its providers, which erase the other previous servers. The recovery can no longer be canceled", erases, r.handOverRecovery},
+		addHosts, awaitCluster,
+		{"Enable the admission webhooks", changes, r.enableWebhooks},
+		{"Erase the data that was set aside", erases, r.erasePreviousData},
+		backUp,
+	}
+	switch r.mode {
+	case creation:
+		return "create the cluster", slices.Concat([]phase{checkHosts, {"Check the tools and the endpoint, and generate the keys", changes, r.planCreation}, writeKeys}, create)
+	case resumedCreation:
+		return "resume the creation of the cluster", slices.Concat([]phase{checkHosts, checkResumable}, create)
+	case hostAddition:
+		return "add hosts to the cluster, and update its providers", []phase{
+			{"Check the endpoint", checks, r.checkEndpoint}, checkHosts, {"Compare the hosts with the cluster", checks, r.checkConflicts},
+			prepareHosts, install, addHosts, awaitCluster, backUp,
+		}
+	case backupOnly:
+		return "back up the cluster", []phase{{"Check the API", checks, r.checkAPI}, {backUp.title, changes, r.backUpAtOnce}}
+	case recovery:
+		return "recover the cluster", slices.Concat([]phase{
+			{"Read the snapshot, and select its backup", checks, r.selectBackup}, checkHosts,
+			{"Check the previous servers, the K3s version and the tools", checks, r.planRecovery}, writeKeys,
+		}, restore)
+	case resumedRecovery:
+		return "resume the recovery of the cluster", slices.Concat([]phase{checkHosts, checkResumable}, restore)
+	default:
+		return "cancel the recovery of the cluster", []phase{
+			{"Check that the recovery can be canceled", checks, r.checkCancelable},
+			{"Stop the workers, and erase the restored server", erases, r.eraseAttempt},
+			{"Move the previous data back, and start the previous servers and the workers", changes, r.startPreviousCluster},
+			{"Retire the recovery's backups", changes, r.retireBackups},
+		}
+	}
+}
+
+func printPhases(w io.Writer, description string, phases []phase) {
+	fmt.Fprintf(w, "Without --dry-run, this command would %s:\n", description)
+	for i, p := range phases {
+		mark := ""
+		if p.effect == erases {
+			mark = " (ERASES DATA)"
+		}
+		fmt.Fprintf(w, "%3d. %s%s\n", i+1, p.title, mark)
+	}
+}

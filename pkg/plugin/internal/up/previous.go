@@ -1,0 +1,94 @@
+package up
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
+)
+
+// stopPreviousCluster stops all that remains of the previous cluster, and deletes no data.
+func (r *run) stopPreviousCluster(ctx context.Context) error {
+	machine, first := r.first()
+	if first.report.Claim == machine.Spec.ProviderID {
+		return nil
+	}
+	return onEach(r.hosts, func(h *host) (err error) {
+		switch {
+		case r.isReleased(h):
+			r.progress.say(h.name, "Stopping K3s and all Pods")
+			_, err = h.call(ctx, "stop_k3s", h.report.Claim, "*")
+		case r.keepsWorker(h):
+			err = r.stopWorker(ctx, h)
+		}
+		return err
+	})
+}
+
+// stopWorker keeps the worker's providers from acting on the objects of a different server.
+func (r *run) stopWorker(ctx context.Context, h *host) error {
+	r.progress.say(h.name, "Stopping K3s and the providers. Other Pods keep running")
+	_, err := h.call(ctx, "stop_k3s", h.report.Claim, "capi-*")
+	return err
+}
+
+// clearFirstHost leaves the first host without a claim. It sets a previous server aside, and erases the server of an earlier attempt.
+func (r *run) clearFirstHost(ctx context.Context) error {
+	machine, first := r.first()
+	if first.report.Claim == machine.Spec.ProviderID {
+		return nil
+	}
+	return onEach([]*host{first}, func(h *host) error {
+		id, isAttempt := h.report.Claim, h.hasAttempt()
+		// This data is left from a recovery that has worked.
+		if h.hasPrevious && len(h.attempts) == 0 {
+			if err := h.erasePrevious(ctx); err != nil {
+				return err
+			}
+		}
+		if isAttempt {
+			if err := h.perform(ctx, hostops.BeginAttempt(id)); err != nil {
+				return err
+			}
+		}
+		if err := h.perform(ctx, hostops.BeginAttempt(machine.Spec.ProviderID)); err != nil || !r.isReleased(h) {
+			return err
+		}
+		if isAttempt {
+			r.progress.say(h.name, "Erasing the server of the earlier attempt")
+			return h.erase(ctx, id)
+		}
+		r.progress.say(h.name, "Setting the previous server's data aside")
+		if err := h.perform(ctx, hostops.SetAside(id)); err != nil {
+			return fmt.Errorf("%w. Correct the cause, and run the same command again. To return to the previous servers, run: %s", err, r.cancelCommand())
+		}
+		r.progress.say(h.name, "Removing the previous K3s. Its data stays until the recovery has finished")
+		return h.erase(ctx, id)
+	})
+}
+
+// handOverRecovery ends the time in which the recovery can be canceled, because the providers erase the other previous servers.
+func (r *run) handOverRecovery(ctx context.Context) error {
+	if err := onEach(r.hosts, func(h *host) error { return h.perform(ctx, hostops.EndAttempts()) }); err != nil {
+		return err
+	}
+	return r.handOver(ctx)
+}
+
+func (r *run) erasePreviousData(ctx context.Context) error {
+	return onEach(r.hosts, func(h *host) error {
+		if err := h.inspect(ctx); err != nil || !h.hasPrevious {
+			return err
+		}
+		r.progress.say(h.name, "Erasing the previous server's data")
+		return h.erasePrevious(ctx)
+	})
+}
+
+func (h *host) erasePrevious(ctx context.Context) error {
+	for {
+		if err := h.perform(ctx, hostops.ErasePrevious()); err != nil || !h.report.Running {
+			return err
+		}
+	}
+}
