@@ -35,12 +35,12 @@ func (c *upCluster) testScheduledBackup() {
 	c.run("kubectl wait pods --all-namespaces --selector=cluster.x-k8s.io/provider --for=delete --timeout=5m")
 	script := readSection(c.t, "self-management.md", "Back up the cluster").sh[1]
 	output := c.user.Run(c.t.(*testing.T), `mkdir lab; cp lab-*.age lab.kubeconfig passphrase lab
-for day in $(seq 10 29); do touch lab/lab-202001$day-000000.age lab/lab-202001$day-000000.snapshot.age; done
+for day in $(seq 10 29); do touch lab/lab-202001$day-000000.age lab/lab-202001$day-000000.snapshot.age lab/lab-test-202001$day-000000.snapshot.age; done
 unset SSH_AUTH_SOCK
 `+script)
 	assert.Contains(c.t, output, "has no ready Pod")
 	assert.Contains(c.t, output, "enough to recover it")
-	assert.Equal(c.t, "14\n29\n", c.run("ls lab/*.snapshot.age | wc -l; ls lab/*.age | wc -l"))
+	assert.Equal(c.t, "14\n29\n20\n", c.run("ls lab/lab-2*.snapshot.age | wc -l; ls lab/lab-2*.age | wc -l; ls lab/lab-test-* | wc -l"))
 	assert.Equal(c.t, "1", c.runOn("host-1", "ls /var/lib/rancher/k3s/server/db/snapshots | grep -c capk3s-up"))
 	scale("1")
 	c.run("kubectl wait deployments --all-namespaces --selector=cluster.x-k8s.io/provider --for=condition=Available --timeout=5m")

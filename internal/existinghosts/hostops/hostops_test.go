@@ -23,3 +23,10 @@ func TestParseReport_RefusesAnIncompleteReport(t *testing.T) {
 	assert.Nil(t, refused)
 	assert.Equal(t, Report{Claim: "a", HostName: "pi1"}, report)
 }
+
+func TestBeginAttempt_DoesNotWaitForARunningBootstrap(t *testing.T) {
+	h := taskhost.NewUnused(t)
+	h.Write("/run/cluster-api-k3s/pid", "")
+	h.Run("flock", "--close", "/run/cluster-api-k3s", "timeout", "20", "sh", "-c", BeginAttempt("a"))
+	assert.Equal(t, "a\n", h.Read("/var/lib/cluster-api-k3s-up/attempts"))
+}

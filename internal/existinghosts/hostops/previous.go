@@ -21,6 +21,10 @@ func RestorePrevious() string { return recoveryScript("none", "restore_previous"
 // EndAttempts records that the recovery has worked, after which [RestorePrevious] restores nothing.
 func EndAttempts() string { return recoveryScript("none", "end_attempts") }
 
+// AbsorbPrevious adds the data of [SetAside] to that of the host's current claim, after [EndAttempts]. It is then set aside or erased
+// with that claim.
+func AbsorbPrevious() string { return recoveryScript("none", "absorb_previous") }
+
 // ErasePrevious erases the data of [SetAside]. Repeat it while the report says that it is running.
 func ErasePrevious() string { return recoveryScript("none", "erase_previous") }
 

@@ -9,10 +9,10 @@
 #   restoring   exists once a cancellation has begun to move the data back
 kept_name=.capk3s-previous
 
-# lock waits for an operation that has outlived its connection.
+# lock waits for an operation that has outlived its connection. It does not lock $run, which a failing bootstrap holds until its cleanup.
 lock() {
-	(umask 077 && mkdir -p "$run" "${attempts%/*}")
-	exec 9<"$run"
+	(umask 077 && mkdir -p "${attempts%/*}")
+	exec 9<"${attempts%/*}"
 	flock 9
 }
 
@@ -158,6 +158,19 @@ restore_previous() {
 	systemctl daemon-reload || true
 	[ ! -e "$attempts" ] || rm -rf "$previous"
 	end_attempts
+}
+
+rename_kept() {
+	mv "$1" "$1-$(date +%s)"
+}
+
+# absorb_previous makes the data from before an earlier recovery a part of the current server's data. Both are then set aside together.
+absorb_previous() {
+	lock
+	[ ! -e "$attempts" ] || return 0
+	each_kept rename_kept
+	sync
+	rm -rf "$previous"
 }
 
 erase_kept() {

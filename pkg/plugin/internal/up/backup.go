@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -29,7 +30,7 @@ const copiedSnapshot = "capk3s-up"
 // checkAPI returns an error at once unless the API of a complete cluster is usable. It needs no provider.
 func (r *run) checkAPI(ctx context.Context) error {
 	b := r.blueprint
-	unfinished := fmt.Errorf("%s belongs to an unfinished creation. To finish it, run: %s", b.file, r.commandWithHosts(b))
+	unfinished := r.unfinishedError(b)
 	if b.unfinished() && !r.responds(ctx, k3s.EndpointOf(b.cluster)) {
 		return unfinished
 	}
@@ -39,17 +40,28 @@ func (r *run) checkAPI(ctx context.Context) error {
 	if connected, err := r.connectUnlessPreview(ctx); !connected {
 		return err
 	}
+	if b.unfinished() {
+		if live, err := readCluster(ctx, r.client, r.name); err != nil || !live.isRecorded() || !live.comesFrom(b) {
+			return unfinished
+		}
+		return nil
+	}
 	if err := r.client.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, &corev1.Namespace{}); err != nil {
 		if found := r.diagnose(ctx); !found.fault.hasWorkingServer() {
 			return fmt.Errorf("the API of cluster %s has failed: %w. %s", r.name, err, found.advice)
 		}
 		return fmt.Errorf("the API of cluster %s has failed: %w. If %s has expired, move it away", r.name, err, r.kubeconfigFile())
 	}
-	live, err := readCluster(ctx, r.client, r.name)
-	if b.unfinished() && (err != nil || !live.isRecorded()) {
-		return unfinished
+	return nil
+}
+
+// comesFrom reports whether the objects are those of an unfinished backup, and not those of the snapshot or of the previous cluster.
+func (l *liveCluster) comesFrom(b *blueprint) bool {
+	if b.snapshot() == "" {
+		return true
 	}
-	return err
+	record, _ := initialization.RecordOf(l.KThrees()) // An invalid record is nil.
+	return record != nil && record.Restore != nil && record.Restore.RequestedAt.Equal(&b.record.Restore.RequestedAt)
 }
 
 // isRecorded reports whether the operator has seen the cluster, and ended any restore.
@@ -143,17 +155,22 @@ func (r *run) addSnapshot(ctx context.Context, b *blueprint, live *liveCluster) 
 		done.SnapshotProblem = "the cluster has an external datastore, which needs its own backup"
 		return done
 	}
-	var problems []error
+	if !b.hasVerifiedToken(ctx) {
+		done.SnapshotProblem = "no recovery could use this backup, because its token is being rotated or is not verified. Keep your previous files, and run: " +
+			live.Command("status")
+		return done
+	}
+	var problems []string
 	for _, machine := range live.serversByHealth() {
 		err := r.copySnapshotFrom(ctx, b, machine.Spec.ProviderID)
 		if err == nil {
 			done.Snapshot = snapshotBeside(b.file)
 			return done
 		}
-		problems = append(problems, fmt.Errorf("server %s: %w.", machine.Name, err)) //nolint:revive,staticcheck // The errors form one paragraph.
+		problems = append(problems, fmt.Sprintf("server %s: %v", machine.Name, err))
 	}
-	cause := cmp.Or(errors.Join(problems...), errors.New("no server has a host.")) //nolint:revive,staticcheck // As above.
-	done.SnapshotProblem = output.OneLine(cause.Error()) + " To try again, run: clusterctl k3s up " + r.name
+	cause := cmp.Or(strings.Join(problems, "; "), "no server has a host")
+	done.SnapshotProblem = output.OneLine(cause) + ". To try again, run: clusterctl k3s up " + r.name
 	return done
 }
 
@@ -193,13 +210,12 @@ func (r *run) copySnapshotFrom(ctx context.Context, b *blueprint, claim string) 
 		return err
 	}
 	path := reported.value("path")
-	err = r.writeEncrypted(ctx, snapshotBeside(b.file), func(to io.Writer) error { return h.download(ctx, path, to) })
-	_, _ = h.call(ctx, "remove_file", path) // The next snapshot removes a link that is left.
-	if err == nil && reported.value("token-hash") != k3s.TokenHash(b.serverToken(ctx)) {
-		r.progress.warn("host %s has a different token than the backup, which therefore may not open the snapshot. Run: %s",
-			h.name, "clusterctl k3s token verify "+output.ShellWords(r.name, "-n", b.cluster.Namespace, "--kubeconfig", r.kubeconfigFile()))
+	// The next snapshot removes a link that is left.
+	defer func() { _, _ = h.call(ctx, "remove_file", path) }()
+	if reported.value("token-hash") != k3s.TokenHash(b.serverToken(ctx)) {
+		return errors.New("it has a different token than the backup, which could not open its snapshot")
 	}
-	return err
+	return r.writeEncrypted(ctx, snapshotBeside(b.file), func(to io.Writer) error { return h.download(ctx, path, to) })
 }
 
 // writeEncrypted creates a file only if it decrypts to a complete snapshot. No part of the snapshot reaches the disk in clear text.

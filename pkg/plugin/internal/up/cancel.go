@@ -3,6 +3,7 @@ package up
 import (
 	"bufio"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -17,65 +18,124 @@ import (
 
 func (r *run) cancelCommand() string { return "clusterctl k3s up " + r.name + " --cancel-recovery" }
 
-// checkCancelable leaves only the reachable hosts in the run. The first server must be one of them, because it may be running.
+// checkCancelable leaves the reachable hosts of all attempts in the run. Each first server must be one of them, because it may be running.
 func (r *run) checkCancelable(ctx context.Context) error {
-	b := r.blueprint
-	machine, first := r.first()
 	result := &canceled{Cluster: r.name, Started: []string{}}
 	r.outcome = result
+	if err := r.loadAttempts(ctx); err != nil {
+		return err
+	}
 	var reachable []*host
 	for i, err := range errorsOnEach(r.hosts, func(h *host) error { return h.inspect(ctx) }) {
-		switch h := r.hosts[i]; {
+		h := r.hosts[i]
+		isFirst := slices.ContainsFunc(r.attempts, func(b *blueprint) bool { return b.firstMachine().Spec.Host == h.name })
+		switch {
 		case err == nil:
 			reachable = append(reachable, h)
-		case h == first:
+		case isFirst:
 			return fmt.Errorf("nothing was changed, because the restored server may be running on host %s: %w. If that host is lost for good, move %s away, "+
-				"and run on each previous host: sudo systemctl enable --now k3s (k3s-agent on a worker)", h.name, err, b.file)
+				"and run on each previous host: sudo systemctl enable --now k3s (k3s-agent on a worker)", h.name, err, filesOf(r.attempts))
 		default:
 			r.progress.say(h.name, "%v", err)
 			result.Unreachable = append(result.Unreachable, h.name)
 		}
 	}
 	r.hosts = reachable
-	if first == nil {
-		return fmt.Errorf("%s has no first server: move it away", b.file)
+	if err := r.checkNotHandedOver(); err != nil {
+		return fmt.Errorf("%w. To finish it, run the command with --snapshot again", err)
 	}
-	hasOwnServer := first.report.Claim == machine.Spec.ProviderID
-	hasResult := hasOwnServer || (first.hasPrevious && !r.isReleased(first))
-	wasHandedOver := hasResult && len(first.attempts) == 0
-	hadPreviousServer := claim.Of(named(b.hosts, first.name)).Phase == claim.Released
-	hasPreviousServer := slices.ContainsFunc(r.hosts, func(h *host) bool { return h.server && r.hasPreviousData(h) })
-	switch finish := "To finish it, run the command with --snapshot again"; {
-	case wasHandedOver:
-		return fmt.Errorf("the recovery can no longer be canceled, because the restored cluster works, and its providers erase the previous servers. %s", finish)
-	case hadPreviousServer && !hasPreviousServer && !metav1.HasAnnotation(machine.ObjectMeta, sourceAnnotation):
-		return fmt.Errorf("the recovery cannot be canceled, because v0.9.0 has erased the previous server on host %s. %s", first.name, finish)
-	}
-	return r.checkNotHandedOver()
-}
-
-// checkNotHandedOver covers a first server that the recovered cluster has since replaced. Only its providers write unknown claims.
-func (r *run) checkNotHandedOver() error {
-	for _, h := range r.hosts {
-		isKnown := r.isReleased(h) || r.keepsWorker(h) || h.hasAttempt()
-		if !isKnown && h.belongsTo(r.blueprint) {
-			return fmt.Errorf("the recovery can no longer be canceled, because host %s has joined the restored cluster. To finish it, run the command with --snapshot again", h.name)
-		}
+	// An earlier recovery that was handed over is the cluster to return to.
+	if i := slices.IndexFunc(r.attempts, r.wasHandedOver); i >= 0 {
+		r.attempts = r.attempts[:i]
 	}
 	return nil
 }
 
+// loadAttempts reads the backups of the unfinished recoveries, and adds the hosts that only an earlier one has.
+func (r *run) loadAttempts(ctx context.Context) error {
+	own, _, err := r.listBackups()
+	if err != nil {
+		return err
+	}
+	r.attempts = []*blueprint{r.blueprint}
+	for _, file := range own[min(1, len(own)):] {
+		b, err := r.readBackup(ctx, file)
+		if err != nil || b.snapshot() == "" {
+			break
+		}
+		r.attempts = append(r.attempts, b)
+		hosts, err := r.hostsOf(b)
+		if err != nil {
+			return err
+		}
+		for _, h := range hosts {
+			if !slices.ContainsFunc(r.hosts, func(known *host) bool { return known.spec.Address == h.spec.Address }) {
+				r.hosts = append(r.hosts, h)
+			}
+		}
+	}
+	return ctx.Err()
+}
+
+func filesOf(backups []*blueprint) string {
+	files := make([]string, len(backups))
+	for i, b := range backups {
+		files[i] = b.file
+	}
+	return strings.Join(files, ", ")
+}
+
+// wasHandedOver reports whether a host has the first server of a recovery, in place or set aside, and not as an attempt.
+func (r *run) wasHandedOver(b *blueprint) bool {
+	id := b.firstMachine().Spec.ProviderID
+	return slices.ContainsFunc(r.hosts, func(h *host) bool {
+		isInPlace := h.report.Claim == id && !h.hasAttempt()
+		return isInPlace || h.previousClaim == id
+	})
+}
+
+func (r *run) checkNotHandedOver() error {
+	b := r.blueprint
+	machine, first := r.first()
+	if first == nil {
+		return fmt.Errorf("%s has no first server", b.file)
+	}
+	// The provider has replaced the first server if only the previous data is left.
+	wasReplaced := first.hasPrevious && len(first.attempts) == 0 && first.report.Claim == ""
+	if r.wasHandedOver(b) || wasReplaced {
+		return errors.New("the recovery can no longer be canceled, because the restored cluster works, and its providers erase the previous servers")
+	}
+	for _, h := range r.hosts {
+		if h.belongsTo(b) && !h.hasAttempt() && !r.wasStopped(h) {
+			return fmt.Errorf("the recovery can no longer be canceled, because host %s has joined the restored cluster", h.name)
+		}
+	}
+	isFromV090 := !metav1.HasAnnotation(machine.ObjectMeta, sourceAnnotation)
+	hadPreviousServer := claim.Of(named(b.hosts, first.name)).Phase == claim.Released
+	hasPreviousServer := slices.ContainsFunc(r.hosts, func(h *host) bool { return h.server && r.hasPreviousData(h) })
+	if isFromV090 && hadPreviousServer && !hasPreviousServer {
+		return fmt.Errorf("the recovery cannot be canceled, because v0.9.0 has erased the previous server on host %s", first.name)
+	}
+	return nil
+}
+
+// wasStopped reports whether one of the attempts has found the host's current claim.
+func (r *run) wasStopped(h *host) bool {
+	return slices.ContainsFunc(r.attempts, func(b *blueprint) bool { return b.releases(h) || b.keepsWorker(h) })
+}
+
 // hasPreviousData reports whether a host has a Machine of the cluster from before the recovery, in place or set aside.
 func (r *run) hasPreviousData(h *host) bool {
-	isInPlace := !h.hasAttempt() && (r.isReleased(h) || r.keepsWorker(h))
-	return isInPlace || h.previousClaim != ""
+	isInPlace := r.wasStopped(h) && !h.hasAttempt() && h.givenUp != h.report.Claim
+	isSetAside := h.previousClaim != "" && len(h.attempts) > 0
+	return isInPlace || isSetAside
 }
 
 func (r *run) eraseAttempt(ctx context.Context) error {
 	return onEach(r.hosts, func(h *host) error {
 		id := h.report.Claim
 		switch {
-		case r.keepsWorker(h):
+		case slices.ContainsFunc(r.attempts, func(b *blueprint) bool { return b.keepsWorker(h) }):
 			return r.stopWorker(ctx, h)
 		case h.hasAttempt():
 			r.progress.say(h.name, "Erasing the restored server")
@@ -83,7 +143,7 @@ func (r *run) eraseAttempt(ctx context.Context) error {
 				return err
 			}
 			return h.erase(ctx, id)
-		case h.isSetAside && id == h.previousClaim:
+		case h.isSetAside && id == h.previousClaim && len(h.attempts) > 0:
 			// Its cleanup was interrupted, and may still be running.
 			return h.erase(ctx, id)
 		}
@@ -99,10 +159,10 @@ func (r *run) startPreviousCluster(ctx context.Context) error {
 		}
 	}
 	return onEach(r.hosts, func(h *host) error {
-		if h.previousClaim != "" {
-			r.progress.say(h.name, "Moving the previous server's data back")
-		}
 		if len(h.attempts) > 0 {
+			if h.previousClaim != "" {
+				r.progress.say(h.name, "Moving the previous server's data back")
+			}
 			if err := h.perform(ctx, hostops.RestorePrevious()); err != nil {
 				return err
 			}
@@ -116,28 +176,17 @@ func (r *run) startPreviousCluster(ctx context.Context) error {
 	})
 }
 
-// retireBackups renames the backup of each attempt, oldest first, so that an interruption leaves the newest. They have the cluster's
-// keys, so none is deleted.
-func (r *run) retireBackups(ctx context.Context) error {
+// retireBackups renames the backup of each attempt, newest first, so that an interruption leaves the one that knows the previous claims.
+// They have the cluster's keys, so none is deleted.
+func (r *run) retireBackups(context.Context) error {
 	result := r.outcome.(*canceled)
-	own, _, err := r.listBackups()
-	if err != nil {
-		return err
-	}
-	var attempts []string
-	for _, file := range own {
-		if b, err := r.readBackup(ctx, file); err != nil || b.snapshot() == "" {
-			break
-		}
-		attempts = append(attempts, file)
-	}
-	for _, file := range slices.Backward(attempts) {
-		if err := os.Rename(file, file+canceledSuffix); err != nil {
+	for _, b := range r.attempts {
+		if err := os.Rename(b.file, b.file+canceledSuffix); err != nil {
 			return fmt.Errorf("retiring the recovery's backup: %w", err)
 		}
-		result.Retired = append(result.Retired, file+canceledSuffix)
+		result.Retired = append(result.Retired, b.file+canceledSuffix)
 	}
-	return ctx.Err()
+	return nil
 }
 
 // canceled is the output of "up --cancel-recovery".

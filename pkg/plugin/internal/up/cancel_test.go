@@ -96,8 +96,7 @@ func TestUp_KeepsThePreviousDataOfMountedDisksThroughTwoAttempts(t *testing.T) {
 				mounts += strings.ReplaceAll(point, " ", `\040`) + "\n"
 			}
 			h.Write("/var/lib/cluster-api-k3s/mounts", mounts)
-			s.write("first", s.snapshot())
-			s.write("second", s.snapshot(snapshotfile.Entry{Key: "different", Value: []byte("data")}))
+			s.writeTwoSnapshots()
 			before, backups := s.stateOfHost(1), s.backups()
 			for _, snapshot := range []string{"first", "second"} {
 				s.running.Store(false)
@@ -133,4 +132,46 @@ func TestDown_ErasesTheDataThatARecoveryHasSetAside(t *testing.T) {
 		assert.Contains(t, output, "is ERASED")
 		assert.Equal(t, unused, s.hostFiles(), step)
 	}
+}
+
+func (s *site) writeTwoSnapshots() {
+	s.write("first", s.snapshot())
+	s.write("second", s.snapshot(snapshotfile.Entry{Key: "different", Value: []byte("data")}))
+}
+
+func TestUp_CancelsAllAttemptsOfARecovery(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 2)
+	s.up("-f ./lab.yaml --servers pi1")
+	s.writeTwoSnapshots()
+	before, backups := s.stateOfHost(1), s.backups()
+	s.attempt("--snapshot ./first")
+	s.attempt("--snapshot ./second")
+	s.attempt("--servers pi2 --snapshot ./first")
+	s.interrupt("--cancel-recovery", "Starting K3s")
+	assert.Contains(t, s.up("--cancel-recovery"), "previous data on pi1.")
+	assert.Equal(t, before, s.stateOfHost(1))
+	assert.Equal(t, backups, s.backups())
+	assert.NoFileExists(t, s.hosts[1].Path(claimFile))
+}
+
+// The test registers a Node, so it is not parallel.
+func TestUp_KeepsBothGenerationsIfARecoveryIsRepeatedAfterItsHandOver(t *testing.T) {
+	tier.Extended(t)
+	s := newSite(t, 2)
+	s.up("-f ./lab.yaml --servers pi1,pi2")
+	s.join(2, s.secret("lab-ca")[corev1.TLSCertKey])
+	s.hosts[0].Write(volumeFile, "the original")
+	s.writeTwoSnapshots()
+	s.attempt("--snapshot ./first")
+	s.addNode("pi1", s.hosts[0], corev1.Taint{Key: recoveryTaint, Effect: corev1.TaintEffectNoSchedule})
+	s.interrupt("--snapshot ./first", "Handing")
+	s.hosts[0].Write(volumeFile, "the first recovery's")
+	backups := s.backups()
+
+	s.attempt("--snapshot ./second")
+	assert.True(t, s.hasContent(1, "the original"))
+	assert.Contains(t, s.up("--cancel-recovery"), "previous data on pi1.", "pi2 is a server of the original cluster")
+	assert.Equal(t, "the first recovery's", s.hosts[0].Read(volumeFile))
+	assert.Equal(t, backups, s.backups())
 }

@@ -41,7 +41,10 @@ func (r *run) checkHosts(ctx context.Context) error {
 			}
 		}
 	}
-	if err != nil && !r.namesHosts() {
+	switch {
+	case err != nil && r.mode == resumedRecovery:
+		err = fmt.Errorf("%w\n%s", err, r.adviceForLostHost())
+	case err != nil && !r.namesHosts():
 		err = fmt.Errorf("%w\nThese hosts come from %s. If one is lost or was reinstalled, name all hosts of the cluster with --servers and --workers", err, b.file)
 	}
 	if err != nil {
@@ -50,13 +53,19 @@ func (r *run) checkHosts(ctx context.Context) error {
 	return nil
 }
 
+// adviceForLostHost names the ways out of an unfinished recovery that cannot reach one of its hosts.
+func (r *run) adviceForLostHost() string {
+	return fmt.Sprintf("If a host is lost, run %s, and recover with the other hosts. If the recovery was already handed over, end it with: clusterctl k3s up %s",
+		r.cancelCommand(), r.name)
+}
+
 func (r *run) checkHost(h *host) error {
 	b := r.blueprint
 	// On a running cluster, a claim can be newer than the backup, and its host may not have the CA yet.
 	mayBeNewer := r.mode != creation && r.mode != recovery && named(b.hosts, h.name) != nil && len(h.serverCA) == 0
 	isAttempt := b.isAttemptOn(h) || (r.newest != nil && r.newest.isAttemptOn(h))
 	hasOwnDataAside := isAttempt && h.hasPrevious
-	mayBeOwn := h.belongsTo(b) || r.isReleased(h) || mayBeNewer || isAttempt
+	mayBeOwn := h.belongsTo(b) || b.releases(h) || mayBeNewer || isAttempt
 	switch {
 	case h.report.Claim == "" && h.report.Failure != "" && !hasOwnDataAside:
 		return errors.New(h.report.Failure)
@@ -79,7 +88,7 @@ func (r *run) checkAgainstSpec(ctx context.Context, h *host) error {
 		spec = b.serverSpec()
 	}
 	isUnused := h.report.Claim == ""
-	isReplaced := r.mode == recovery && !r.keepsWorker(h)
+	isReplaced := r.mode == recovery && !b.keepsWorker(h)
 	if spec == nil || (!isUnused && !isReplaced) {
 		return nil
 	}

@@ -3,6 +3,7 @@ package up
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -139,6 +140,9 @@ func (r *run) stateOf(ctx context.Context, h *host) (serverState, error) {
 	b := r.blueprint
 	if err := h.inspect(ctx); err != nil {
 		return unreachable, err
+	}
+	if h.hasPrevious && len(h.attempts) > 0 {
+		return unreachable, errors.New("a recovery has set its data aside. Cancel that recovery from the directory in which it ran")
 	}
 	if !h.belongsTo(b) || h.hasAttempt() {
 		return withoutData, nil

@@ -50,6 +50,13 @@ func TestUp_AsksTheServersWhyTheEndpointIsSilent(t *testing.T) {
 	assert.Contains(t, s.refuse(""), "The cluster works")
 	assert.Contains(t, s.refuse("--servers pi1 --erase-hosts --snapshot ./snapshot"), "the cluster needs no recovery")
 
+	// The server works again after a recovery has written its backup.
+	first.Remove("/test/ready")
+	s.interrupt("--servers pi1 --erase-hosts --snapshot ./snapshot", "Wrote the cluster's keys")
+	first.Write("/test/ready", "")
+	assert.Contains(t, s.refuse("--snapshot ./snapshot"), "the previous cluster works again")
+	s.up("--cancel-recovery")
+
 	first.Run("sh", "/var/lib/cluster-api-k3s/cleanup.sh", "--force")
 	assert.Contains(t, s.refuse(""), "may still have the data")
 	s.routes.Store("192.0.2.12:22", route)

@@ -41,7 +41,11 @@ func (r *run) checkResumable(ctx context.Context) error {
 	endpoint := k3s.EndpointOf(b.cluster)
 	for _, listed := range b.hosts {
 		if h := r.host(listed.Name); h == nil || h.spec.Address != listed.Spec.Address {
-			return fmt.Errorf("%s belongs to an unfinished command with the host %s=%s: add that host", b.file, listed.Name, listed.Spec.Address)
+			err := fmt.Errorf("%s belongs to an unfinished command with the host %s=%s: add that host", b.file, listed.Name, listed.Spec.Address)
+			if r.mode == resumedRecovery {
+				return fmt.Errorf("%w. %s", err, r.adviceForLostHost())
+			}
+			return err
 		}
 	}
 	machine, first := r.first()
@@ -51,9 +55,15 @@ func (r *run) checkResumable(ctx context.Context) error {
 	case first.report.Claim == machine.Spec.ProviderID:
 		return nil
 	case r.responds(ctx, endpoint):
-		return fmt.Errorf("a server responds at %s, but host %s is not the first server of %s. If the cluster is complete, create a backup, and move "+
-			"that file away. Otherwise stop that server", endpoint, first.name, b.file)
+		keep := "If the cluster is complete, back it up with: clusterctl k3s up " + r.name
+		if b.snapshot() != "" {
+			keep = "If it is a previous server, keep it with: " + r.cancelCommand() + ". " + keep
+		}
+		return fmt.Errorf("a server responds at %s, but host %s is not the first server of %s. %s. Otherwise stop that server", endpoint, first.name, b.file, keep)
 	case b.snapshot() != "":
+		if found := r.diagnose(ctx); found.fault.hasWorkingServer() {
+			return fmt.Errorf("nothing was changed, because the previous cluster works again. %s. To keep it, run: %s", found.advice, r.cancelCommand())
+		}
 		return nil
 	case fileExists(r.kubeconfigFile()), slices.ContainsFunc(r.hosts, func(h *host) bool { return h.report.Claim != "" }):
 		return r.explainLostFirstServer(ctx, first)

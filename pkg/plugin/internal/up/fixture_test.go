@@ -65,7 +65,8 @@ const (
 	installScript = `echo installed >>/test/starts; touch /etc/systemd/system/k3s.service; echo '` + uninstall + `' >/test/bin/k3s-uninstall.sh
 sed "s/VERSION/$INSTALL_K3S_VERSION/" /test/k3s.sh >/test/bin/k3s; chmod +x /test/bin/k3s
 mkdir -p "$(dirname ` + databaseFile + `)"; head -n 1 ` + claimFile + ` >` + databaseFile + `
-sed -n 's/^token: "\(.*\)"$/\1/p' /etc/rancher/k3s/config.yaml >` + taskhost.DataDir + `/server/token || true`
+` + writeToken
+	writeToken = `sed -n 's/^token: "\(.*\)"$/\1/p' /etc/rancher/k3s/config.yaml >` + taskhost.DataDir + `/server/token || true`
 )
 
 //go:embed testdata/k3s.sh

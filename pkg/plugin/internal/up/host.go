@@ -68,6 +68,9 @@ type description struct {
 
 	// attempts lists the claims of restored servers, until their recovery can no longer be canceled.
 	attempts []string
+
+	// givenUp is the claim of a server that a recovery has replaced, or empty.
+	givenUp string
 }
 
 // hasAttempt reports whether the host's claim is that of a restored server whose recovery can be canceled.
@@ -209,7 +212,7 @@ func (h *host) inspect(ctx context.Context) error {
 		architecture: cmp.Or(architectures[machine], machine), version: reported.value("version"),
 		hasSystemd: reported.has("systemd"), hasImage: reported.has("image"),
 		hasPrevious: reported.has("previous"), isSetAside: reported.has("moved"), previousClaim: reported.value("previous"),
-		attempts: slices.DeleteFunc(reported["attempt"], func(id string) bool { return id == "" }),
+		attempts: slices.DeleteFunc(reported["attempt"], func(id string) bool { return id == "" }), givenUp: reported.value("given-up"),
 	}
 	for _, encoded := range reported["ca"] {
 		bundle, _ := base64.StdEncoding.DecodeString(encoded) // A damaged file matches no cluster.

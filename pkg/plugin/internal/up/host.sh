@@ -6,6 +6,7 @@
 #   import.sh           links the images into K3s' data directory; each bootstrap runs it
 #   snapshot-SUM        during a recovery: the snapshot from the user's computer
 #   previous, attempts  during a recovery: see previous.sh in package hostops
+#   given-up            the claim of a previous server that a recovery has left to the provider to erase
 #   copy-NUMBER         a link to a snapshot, while the user's computer downloads it
 set -eu
 exec 2>&1
@@ -41,6 +42,7 @@ describe() {
 	! ls "$own"/images/*.tar.gz >/dev/null 2>&1 || report image
 	[ ! -e "$own/previous" ] || report previous "$(cat "$own/previous/machine" 2>/dev/null)"
 	[ ! -e "$own/previous/moved" ] || [ -e "$own/previous/restoring" ] || report moved
+	[ ! -e "$own/given-up" ] || report given-up "$(cat "$own/given-up")"
 	[ ! -e "$own/attempts" ] || sed 's/^/k3s-up: attempt /' "$own/attempts"
 	# The first server of a recovery by v0.9.0 has only the drop-in file.
 	[ ! -e "$1" ] || [ -e "$own/attempts" ] || report attempt "$(head -n 1 "$state/machine")"
@@ -215,6 +217,13 @@ start_k3s() {
 	each_service start_unit start_script
 	# A node task that was interrupted would otherwise wait for the next boot.
 	! systemctl --quiet is-enabled capk3s-task.service 2>/dev/null || systemctl start --no-block capk3s-task.service || true
+}
+
+# give_up CLAIM records that a restored server has replaced this one.
+give_up() {
+	(umask 077 && mkdir -p "$own")
+	echo "$1" >"$own/given-up"
+	sync
 }
 
 # check_restore_host KIBIBYTES reports what a host lacks to restore a snapshot beside its previous data.

@@ -22,6 +22,8 @@ const (
 	backupOnly
 	recovery
 	resumedRecovery
+	// recoveryEnd finishes a recovery that was handed over, without waiting for its hosts.
+	recoveryEnd
 	cancellation
 )
 
@@ -68,8 +70,10 @@ func (r *run) selectMode(ctx context.Context) (mode, error) {
 		return cancellation, nil
 	case r.snapshot != "":
 		return r.selectRecoveryMode(ctx)
+	case isRecovering && r.namesHosts():
+		return 0, r.unfinishedError(b)
 	case isRecovering:
-		return 0, fmt.Errorf("%s belongs to an unfinished recovery. To finish it, run the command with --snapshot again. To undo it, run: %s", b.file, r.cancelCommand())
+		return recoveryEnd, nil
 	case b == nil && len(r.servers) == 0:
 		return 0, errors.New("--servers is missing: name the hosts, such as --servers admin@192.0.2.11")
 	case b == nil:
@@ -78,6 +82,15 @@ func (r *run) selectMode(ctx context.Context) (mode, error) {
 		return resumedCreation, nil
 	}
 	return r.modeOfCompleteCluster(), nil
+}
+
+// unfinishedError says how to continue the command that has written a backup.
+func (r *run) unfinishedError(b *blueprint) error {
+	if b.snapshot() == "" {
+		return fmt.Errorf("%s belongs to an unfinished creation. To finish it, run: %s", b.file, r.commandWithHosts(b))
+	}
+	return fmt.Errorf("%s belongs to an unfinished recovery. To return to the previous servers, run: %s. To finish the recovery, run the command "+
+		"with --snapshot again", b.file, r.cancelCommand())
 }
 
 func (r *run) modeOfCompleteCluster() mode {

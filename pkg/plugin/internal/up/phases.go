@@ -34,7 +34,11 @@ func (r *run) phases() (description string, _ []phase) {
 		install        = phase{"Install or upgrade the providers", changes, r.installProviders}
 		addHosts       = phase{"Add the new hosts", changes, r.addHosts}
 		awaitCluster   = phase{"Wait for all hosts to join", changes, r.awaitCluster}
+		checkAPI       = phase{"Check the API", checks, r.checkAPI}
+		enableWebhooks = phase{"Enable the admission webhooks", changes, r.enableWebhooks}
+		erasePrevious  = phase{"Erase the data that was set aside", erases, r.erasePreviousData}
 		backUp         = phase{"Write a backup and a copy of a snapshot", changes, r.finish}
+		backUpAtOnce   = phase{backUp.title, changes, r.backUpAtOnce}
 	)
 	create := []phase{
 		prepareHosts,
@@ -56,10 +60,7 @@ func (r *run) phases() (description string, _ []phase) {
 		{"Delete the snapshot's stale Machines and Nodes, and start the workers", changes, r.removeStaleObjects},
 		install,
 		{"Hand the cluster over to its providers, which erase the other previous servers. The recovery can no longer be canceled", erases, r.handOverRecovery},
-		addHosts, awaitCluster,
-		{"Enable the admission webhooks", changes, r.enableWebhooks},
-		{"Erase the data that was set aside", erases, r.erasePreviousData},
-		backUp,
+		addHosts, awaitCluster, enableWebhooks, erasePrevious, backUp,
 	}
 	switch r.mode {
 	case creation:
@@ -72,7 +73,9 @@ func (r *run) phases() (description string, _ []phase) {
 			prepareHosts, install, addHosts, awaitCluster, backUp,
 		}
 	case backupOnly:
-		return "back up the cluster", []phase{{"Check the API", checks, r.checkAPI}, {backUp.title, changes, r.backUpAtOnce}}
+		return "back up the cluster", []phase{checkAPI, backUpAtOnce}
+	case recoveryEnd:
+		return "end the recovery of the cluster", []phase{checkAPI, enableWebhooks, erasePrevious, backUpAtOnce}
 	case recovery:
 		return "recover the cluster", slices.Concat([]phase{
 			{"Read the snapshot, and select its backup", checks, r.selectBackup}, checkHosts,

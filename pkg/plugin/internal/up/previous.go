@@ -3,6 +3,7 @@ package up
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 )
@@ -15,10 +16,10 @@ func (r *run) stopPreviousCluster(ctx context.Context) error {
 	}
 	return onEach(r.hosts, func(h *host) (err error) {
 		switch {
-		case r.isReleased(h):
+		case r.blueprint.releases(h):
 			r.progress.say(h.name, "Stopping K3s and all Pods")
 			_, err = h.call(ctx, "stop_k3s", h.report.Claim, "*")
-		case r.keepsWorker(h):
+		case r.blueprint.keepsWorker(h):
 			err = r.stopWorker(ctx, h)
 		}
 		return err
@@ -40,18 +41,15 @@ func (r *run) clearFirstHost(ctx context.Context) error {
 	}
 	return onEach([]*host{first}, func(h *host) error {
 		id, isAttempt := h.report.Claim, h.hasAttempt()
-		// This data is left from a recovery that has worked.
-		if h.hasPrevious && len(h.attempts) == 0 {
-			if err := h.erasePrevious(ctx); err != nil {
-				return err
-			}
+		if err := r.clearEarlierRecovery(ctx, h); err != nil {
+			return err
 		}
 		if isAttempt {
 			if err := h.perform(ctx, hostops.BeginAttempt(id)); err != nil {
 				return err
 			}
 		}
-		if err := h.perform(ctx, hostops.BeginAttempt(machine.Spec.ProviderID)); err != nil || !r.isReleased(h) {
+		if err := h.perform(ctx, hostops.BeginAttempt(machine.Spec.ProviderID)); err != nil || !r.blueprint.releases(h) {
 			return err
 		}
 		if isAttempt {
@@ -67,22 +65,51 @@ func (r *run) clearFirstHost(ctx context.Context) error {
 	})
 }
 
+// clearEarlierRecovery makes room on a host that still has the data from before a recovery that was handed over, but did not finish.
+func (r *run) clearEarlierRecovery(ctx context.Context, h *host) error {
+	switch {
+	case !h.hasPrevious || len(h.attempts) > 0:
+		return nil
+	case h.report.Claim != "":
+		return h.perform(ctx, hostops.AbsorbPrevious())
+	}
+	// The recovered cluster has worked, because its provider has replaced this server.
+	r.progress.say(h.name, "Erasing the data from before an earlier recovery")
+	return h.erasePrevious(ctx)
+}
+
 // handOverRecovery ends the time in which the recovery can be canceled, because the providers erase the other previous servers.
 func (r *run) handOverRecovery(ctx context.Context) error {
-	if err := onEach(r.hosts, func(h *host) error { return h.perform(ctx, hostops.EndAttempts()) }); err != nil {
+	err := onEach(r.hosts, func(h *host) error {
+		if r.blueprint.releases(h) {
+			// The cancellation of a later recovery must not start this server beside the restored one.
+			if _, err := h.call(ctx, "give_up", h.report.Claim); err != nil {
+				return err
+			}
+		}
+		return h.perform(ctx, hostops.EndAttempts())
+	})
+	if err != nil {
 		return err
 	}
 	return r.handOver(ctx)
 }
 
+// erasePreviousData only warns of a failure, so that a lost host does not keep the recovery from its end.
 func (r *run) erasePreviousData(ctx context.Context) error {
-	return onEach(r.hosts, func(h *host) error {
+	_, first := r.first()
+	hosts := slices.DeleteFunc(slices.Clone(r.hosts), func(h *host) bool { return h != first && !h.hasPrevious })
+	err := onEach(hosts, func(h *host) error {
 		if err := h.inspect(ctx); err != nil || !h.hasPrevious {
 			return err
 		}
 		r.progress.say(h.name, "Erasing the previous server's data")
 		return h.erasePrevious(ctx)
 	})
+	if err != nil && ctx.Err() == nil {
+		r.progress.warn("the previous server's data stays in its data directory, in .capk3s-previous, until clusterctl k3s down: %v", err)
+	}
+	return ctx.Err()
 }
 
 func (h *host) erasePrevious(ctx context.Context) error {

@@ -33,7 +33,7 @@ func (r *run) planRecovery(ctx context.Context) error {
 	if b.record == nil || k3s.UsesDatastore(b.serverSpec()) || len(r.namedServers()) == 0 {
 		return fmt.Errorf("%s is not the backup of a cluster that has run with embedded etcd on existing hosts", b.file)
 	}
-	erased := slices.DeleteFunc(slices.Clone(r.hosts), func(h *host) bool { return h.report.Claim == "" || r.keepsWorker(h) })
+	erased := slices.DeleteFunc(slices.Clone(r.hosts), func(h *host) bool { return h.report.Claim == "" || b.keepsWorker(h) })
 	if err := r.checkPreviousCluster(ctx, erased); err != nil {
 		return err
 	}
@@ -132,8 +132,8 @@ func namesOf(hosts []*host) string {
 }
 
 // keepsWorker reports whether a host stays a worker with its Machine from the backup, and so keeps its volumes.
-func (r *run) keepsWorker(h *host) bool {
-	machine := r.blueprint.machineWith(h.report.Claim)
+func (b *blueprint) keepsWorker(h *host) bool {
+	machine := b.machineWith(h.report.Claim)
 	if machine == nil || h.server || machine.Spec.Host != h.name {
 		return false
 	}
@@ -171,7 +171,7 @@ func (r *run) omittedHosts() (servers []netip.Addr) {
 func (r *run) dropLostObjects() {
 	b := r.blueprint
 	for _, machine := range b.machines {
-		kept := slices.ContainsFunc(r.hosts, func(h *host) bool { return r.keepsWorker(h) && h.report.Claim == machine.Spec.ProviderID })
+		kept := slices.ContainsFunc(r.hosts, func(h *host) bool { return b.keepsWorker(h) && h.report.Claim == machine.Spec.ProviderID })
 		if !kept {
 			b.remove("Machine", machine.Name)
 			b.remove(infrav1.MachineKind, machine.Spec.InfrastructureRef.Name)
@@ -204,10 +204,10 @@ func (r *run) releaseClaims(hosts []*host) (err error) {
 	return err
 }
 
-// isReleased reports whether an unfinished recovery may erase the host's current claim.
-func (r *run) isReleased(h *host) bool {
-	object := named(r.blueprint.hosts, h.name)
-	if object == nil || r.blueprint.snapshot() == "" {
+// releases reports whether an unfinished recovery may erase the host's current claim.
+func (b *blueprint) releases(h *host) bool {
+	object := named(b.hosts, h.name)
+	if object == nil || b.snapshot() == "" {
 		return false
 	}
 	recorded := claim.Of(object)

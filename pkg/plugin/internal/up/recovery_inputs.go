@@ -222,8 +222,8 @@ func (r *run) adoptVersion() error {
 	b := r.blueprint
 	saved := r.snapshotVersion()
 	known := []string{saved, b.controlPlane.Spec.Version}
-	if saved == "" {
-		for _, h := range r.hosts {
+	for _, h := range r.hosts {
+		if saved == "" || b.keepsWorker(h) {
 			known = append(known, h.version)
 		}
 	}
@@ -261,13 +261,18 @@ func (r *run) snapshotVersion() string {
 
 // checkWorkersAgainst returns an error if a worker would run a newer minor version than the servers, which Kubernetes does not support.
 func (r *run) checkWorkersAgainst(version string) error {
-	hasWorkers := len(r.namedServers()) < len(r.hosts)
-	if !hasWorkers || r.blueprint.workers == nil {
-		return nil
-	}
-	workers := r.blueprint.workers.Spec.Template.Spec.Version
-	if k3s.Compare(workers, version) > 0 && !k3s.SameMinor(workers, version) {
-		return fmt.Errorf("the workers in %s have K3s %s, which is newer than %s: name a backup from before their upgrade with --backup", r.blueprint.file, workers, version)
+	b := r.blueprint
+	for _, h := range r.hosts {
+		var workers string
+		switch {
+		case b.keepsWorker(h):
+			workers = h.version
+		case !h.server && b.workers != nil:
+			workers = b.workers.Spec.Template.Spec.Version
+		}
+		if workers != "" && k3s.Compare(workers, version) > 0 && !k3s.SameMinor(workers, version) {
+			return fmt.Errorf("worker %s would run K3s %s, which is newer than %s: remove --version, or omit that host", h.name, workers, version)
+		}
 	}
 	return nil
 }

@@ -18,8 +18,10 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/token"
+	"github.com/capk3s/capk3s/test/envtest"
 	"github.com/capk3s/capk3s/test/snapshotfile"
 	"github.com/capk3s/capk3s/test/taskhost"
 )
@@ -63,14 +65,14 @@ func TestUp_SelectsTheBackupThatHasTheSnapshotsToken(t *testing.T) {
 	s.running.Store(false)
 	assert.Contains(t, s.refuse("--erase-hosts --snapshot ./after"), "not saved with the token in any backup in this directory")
 	s.running.Store(true)
-	assert.Contains(t, s.up(""), "host pi1 has a different token than the backup")
+	assert.Contains(t, s.up(""), "NOT backed up, because no snapshot was copied: no recovery could use this backup")
 	s.running.Store(false)
 	assert.Contains(t, s.refuse("--erase-hosts --snapshot ./after"), "before the operator had verified its token")
 
 	// The command "backup" writes this name.
 	s.running.Store(true)
 	s.verifyToken(secret)
-	s.up("")
+	assert.Contains(t, s.up(""), "it has a different token than the backup")
 	require.NoError(t, os.Rename(s.backups()[3], s.path("lab.age")))
 	s.running.Store(false)
 	s.write("damaged.age", "")
@@ -99,6 +101,31 @@ func TestUp_NeverRestoresASnapshotWithAnOlderK3s(t *testing.T) {
 	withBackup := corrected + " --backup " + s.backups()[0]
 	assert.Contains(t, s.attempt(withBackup), "Continuing from "+s.backups()[0])
 	assert.NotContains(t, s.attempt(withBackup), "Installing K3s")
+}
+
+func TestUp_RestoresNoServerThatIsOlderThanAKeptWorker(t *testing.T) {
+	t.Parallel()
+	const previous = "v1.35.9+k3s1"
+	s := newSite(t, 2)
+	s.up(s.editManifest(defaultVersion, previous) + "--servers pi1 --workers pi2")
+	s.join(2, s.secret("lab-ca")[corev1.TLSCertKey])
+	id, cluster := strings.TrimSpace(s.hosts[1].Read(claimFile)), &clusterv1.Cluster{}
+	require.NoError(t, env.Client.Get(t.Context(), s.key("lab"), cluster))
+	env.Create(t, &infrav1.KThreesSSHMachine{
+		ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: "worker", Labels: map[string]string{clusterv1.ClusterNameLabel: "lab"}},
+		Spec:       infrav1.KThreesSSHMachineSpec{Pool: "lab-workers", Host: "pi2", ProviderID: id},
+	}, envtest.Machine(cluster, "worker", func(m *clusterv1.Machine) {
+		m.Spec.ProviderID = id
+		m.Spec.InfrastructureRef = clusterv1.ContractVersionedObjectReference{APIGroup: infrav1.GroupVersion.Group, Kind: infrav1.MachineKind, Name: "worker"}
+	}))
+	s.up("")
+	s.write("snapshot", s.snapshot())
+	// The worker is then upgraded in place.
+	s.hosts[1].Write("/test/bin/k3s", strings.ReplaceAll(k3sStandIn, "VERSION", defaultVersion))
+	s.running.Store(false)
+	assert.Contains(t, s.refuse("--erase-hosts --snapshot ./snapshot --version "+previous), "worker pi2 would run K3s "+defaultVersion)
+	assert.Contains(t, s.attempt("--snapshot ./snapshot"), "Installing K3s "+defaultVersion)
+	assert.Contains(t, s.up("--cancel-recovery"), "previous data on pi1, pi2.")
 }
 
 func TestUp_GivesTheServersTheSnapshotsSecretsEncryption(t *testing.T) {

@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	admissionv1 "k8s.io/api/admissionregistration/v1"
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -120,8 +121,7 @@ func TestUp_RepeatsARecoveryOnTheHostOfTheEarlierAttempt(t *testing.T) {
 	s := newSite(t, 3)
 	s.up("-f ./lab.yaml --servers pi1")
 	previousClaim := s.hosts[0].Read(claimFile)
-	s.write("first", s.snapshot())
-	s.write("second", s.snapshot(snapshotfile.Entry{Key: "different", Value: []byte("data")}))
+	s.writeTwoSnapshots()
 	s.running.Store(false)
 	restore := func(snapshot string) string {
 		output, err := s.upUntil("--servers pi1,pi2,pi3 --erase-hosts --snapshot ./"+snapshot, "Deleting the stale objects")
@@ -161,13 +161,16 @@ func TestUp_ChecksHostsWithAClaimBeforeARecovery(t *testing.T) {
 	assert.Equal(t, before, s.hostFiles())
 }
 
-// The snapshot has the webhook of a policy engine, whose Pod cannot run. The test changes all webhooks, so it is not parallel.
-func TestUp_RecoversAClusterThatHasAnAdmissionWebhook(t *testing.T) {
-	s := newSite(t, 1)
-	s.up("-f ./lab.yaml --servers pi1")
+// The snapshot has the webhook of a policy engine, whose Pod cannot run, and a host is lost after the hand-over. The test changes all
+// webhooks, so it is not parallel.
+func TestUp_BypassesAdmissionWebhooksUntilARecoveryEnds(t *testing.T) {
+	s := newSite(t, 2)
+	s.up("-f ./lab.yaml --servers pi1,pi2")
+	s.join(2, s.secret("lab-ca")[corev1.TLSCertKey])
+	s.hosts[0].Write(volumeFile, "the only copy")
 	s.write("snapshot", s.snapshot())
 	s.running.Store(false)
-	const recovery = "--servers pi1 --erase-hosts --snapshot ./snapshot"
+	const recovery = "--erase-hosts --snapshot ./snapshot"
 
 	// The API server does not trust this server's certificate, so each call fails as it does without a Pod.
 	unusable := httptest.NewUnstartedServer(nil)
@@ -197,6 +200,14 @@ func TestUp_RecoversAClusterThatHasAnAdmissionWebhook(t *testing.T) {
 	}()
 	require.Eventually(t, rejects(env.Client, secret), time.Minute, 20*time.Millisecond)
 
+	cni, labels := env.Namespace(t), map[string]string{"app": "cni"}
+	env.Create(t, &appsv1.DaemonSet{ObjectMeta: metav1.ObjectMeta{Namespace: cni, Name: "cni"}, Spec: appsv1.DaemonSetSpec{
+		Selector: &metav1.LabelSelector{MatchLabels: labels},
+		Template: corev1.PodTemplateSpec{
+			ObjectMeta: metav1.ObjectMeta{Labels: labels}, Spec: corev1.PodSpec{HostNetwork: true, Containers: []corev1.Container{{Name: "a", Image: "a"}}},
+		},
+	}})
+
 	s.interrupt(recovery, "Deleting the stale objects")
 	require.Eventually(t, accepts, time.Minute, 20*time.Millisecond)
 	s.addNode("pi1", s.hosts[0], corev1.Taint{Key: recoveryTaint, Effect: corev1.TaintEffectNoSchedule})
@@ -205,7 +216,8 @@ func TestUp_RecoversAClusterThatHasAnAdmissionWebhook(t *testing.T) {
 	}
 	assert.True(t, rejects(env.Client, pod(s.namespace))(), "the user's Pods stay subject to the webhook")
 	assert.NoError(t, env.Client.Create(t.Context(), pod(metav1.NamespaceSystem), client.DryRunAll))
-	for namespace, isSubject := range map[string]bool{"shop": true, "capi-system": false, "kube-system": false} {
+	assert.NoError(t, env.Client.Create(t.Context(), pod(cni), client.DryRunAll))
+	for namespace, isSubject := range map[string]bool{"shop": true, cni: false, "capi-system": false, "kube-system": false} {
 		config := rest.CopyConfig(env.Config)
 		config.Impersonate = rest.ImpersonationConfig{UserName: "system:serviceaccount:" + namespace + ":a", Groups: []string{"system:masters"}}
 		account, err := client.New(config, client.Options{})
@@ -213,7 +225,14 @@ func TestUp_RecoversAClusterThatHasAnAdmissionWebhook(t *testing.T) {
 		assert.Equal(t, isSubject, rejects(account, secret)(), namespace)
 	}
 
-	s.up(recovery)
+	// Before the hand-over, the objects in the API are those of the snapshot.
+	assert.Contains(t, s.refuse(""), "unfinished recovery")
+	s.interrupt(recovery, "Enabling the admission")
+	s.routes.Delete("192.0.2.12:22")
+	assert.Contains(t, s.refuse(recovery), "end it with: clusterctl k3s up lab")
+	require.True(t, s.hasContent(1, "the only copy"))
+	assert.Contains(t, s.up(""), "enough to recover it")
+	assert.False(t, s.hasContent(1, "the only copy"))
 	env.Refresh(t, webhook)
 	assert.Empty(t, webhook.Webhooks[0].MatchConditions)
 }

@@ -26,6 +26,9 @@ type run struct {
 	// source is the snapshot of --snapshot, or the zero value.
 	source snapshotSource
 
+	// attempts has the backups of the recoveries that a cancellation undoes, newest first.
+	attempts []*blueprint
+
 	// client is set once the cluster has a kubeconfig.
 	client *target.Management
 

@@ -67,7 +67,7 @@ func (r *run) removeStaleObjects(ctx context.Context) error {
 		switch {
 		case h == first:
 			_, err = h.call(ctx, "end_recovery", recoveryDropIn)
-		case r.keepsWorker(h):
+		case r.blueprint.keepsWorker(h):
 			r.progress.say(h.name, "Starting K3s")
 			_, err = h.call(ctx, "start_k3s", h.report.Claim)
 		}

@@ -4,12 +4,12 @@ import (
 	"context"
 	"fmt"
 	"net"
+	"regexp"
 	"slices"
-	"strconv"
-	"strings"
 	"time"
 
 	admissionv1 "k8s.io/api/admissionregistration/v1"
+	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterctlv1 "sigs.k8s.io/cluster-api/cmd/clusterctl/api/v1alpha3"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -22,20 +22,38 @@ import (
 // exempts people, Nodes, Kubernetes and the providers. The user's own Pods and service accounts stay subject to the webhooks, so that
 // no Pod starts without its sidecar or against a policy.
 
-// systemNamespaces is a regular expression for the namespaces that a recovery needs.
+// systemNamespaces is a regular expression for the namespaces that every recovery needs.
 const systemNamespaces = "kube-system|cert-manager|capi-[a-z0-9-]*"
 
-// bypassCondition also exempts the Pods in the webhooks' own namespaces, which could otherwise block each other.
-func bypassCondition(webhookNamespaces []string) admissionv1.MatchCondition {
-	quoted := make([]string, len(webhookNamespaces))
-	for i, namespace := range webhookNamespaces {
-		quoted[i] = strconv.Quote(namespace)
+// bypassCondition also exempts the given namespaces of the Nodes' agents, and the Pods in the webhooks' own namespaces, which could
+// otherwise block each other.
+func bypassCondition(agentNamespaces, webhookNamespaces []string) admissionv1.MatchCondition {
+	anyOf := func(namespaces ...string) string {
+		pattern := systemNamespaces
+		for _, namespace := range namespaces {
+			pattern += "|" + regexp.QuoteMeta(namespace)
+		}
+		return "(" + pattern + ")"
 	}
-	createsUsersPod := fmt.Sprintf("request.kind.kind == 'Pod' && request.operation == 'CREATE' && !request.namespace.matches('^(%s)$') && !(request.namespace in [%s])",
-		systemNamespaces, strings.Join(quoted, ", "))
-	comesFromUsersPod := fmt.Sprintf("request.userInfo.username.startsWith('system:serviceaccount:') && !request.userInfo.username.matches('^system:serviceaccount:(%s):')",
-		systemNamespaces)
+	createsUsersPod := fmt.Sprintf("request.kind.kind == 'Pod' && request.operation == 'CREATE' && !request.namespace.matches(%q)",
+		"^"+anyOf(slices.Concat(agentNamespaces, webhookNamespaces)...)+"$")
+	comesFromUsersPod := fmt.Sprintf("request.userInfo.username.startsWith('system:serviceaccount:') && !request.userInfo.username.matches(%q)",
+		"^system:serviceaccount:"+anyOf(agentNamespaces...)+":")
 	return admissionv1.MatchCondition{Name: recoveryTaint, Expression: "(" + createsUsersPod + ") || (" + comesFromUsersPod + ")"}
+}
+
+// listAgentNamespaces returns the namespaces that have a DaemonSet on the hosts' network. No other Pod starts without that of the CNI.
+func listAgentNamespaces(ctx context.Context, c client.Client) (namespaces []string, _ error) {
+	daemonSets := &appsv1.DaemonSetList{}
+	if err := c.List(ctx, daemonSets); err != nil {
+		return nil, err
+	}
+	for i := range daemonSets.Items {
+		if d := &daemonSets.Items[i]; d.Spec.Template.Spec.HostNetwork && !slices.Contains(namespaces, d.Namespace) {
+			namespaces = append(namespaces, d.Namespace)
+		}
+	}
+	return namespaces, nil
 }
 
 // isProviders selects the webhooks that clusterctl has installed, and isUsers the others.
@@ -89,12 +107,16 @@ func setBypass(ctx context.Context, c client.Client, bypass bool, selected func(
 	if err != nil {
 		return err
 	}
+	agentNamespaces, err := listAgentNamespaces(ctx, c)
+	if err != nil {
+		return err
+	}
 	for _, config := range configs {
 		changed := false
 		for _, conditions := range config.conditions {
 			wanted := slices.DeleteFunc(slices.Clone(*conditions), func(c admissionv1.MatchCondition) bool { return c.Name == recoveryTaint })
 			if bypass {
-				wanted = append(wanted, bypassCondition(namespaces))
+				wanted = append(wanted, bypassCondition(agentNamespaces, namespaces))
 			}
 			changed = changed || !slices.Equal(wanted, *conditions)
 			*conditions = wanted
