@@ -106,6 +106,8 @@ func (c *upCluster) encryptSecrets(hosts ...string) {
 		}
 	}
 	first, last := hosts[0], hosts[len(hosts)-1]
+	countKeys := strings.TrimSpace(steps[7]) + " || true"
+	assert.Regexp(c.t, "^[1-9]", c.runOn(first, countKeys), "private keys in the database before the procedure")
 	asUser(1)
 	on(2, first)
 	on(3, hosts...)
@@ -121,11 +123,13 @@ func (c *upCluster) encryptSecrets(hosts ...string) {
 	on(6, first)
 	on(7, hosts...)
 	for _, host := range hosts {
-		assert.Equal(c.t, "0", c.runOn(host, strings.TrimSpace(steps[7])+" || true"), "private keys in the database of %s", host)
+		assert.Equal(c.t, "0", c.runOn(host, countKeys), "private keys in the database of %s", host)
 		assert.Equal(c.t, "0", c.runOn(host, countLateValue), "the late Secret in the database of %s", host)
 	}
+	runs := c.k3sRunsOn(hosts...)
 	asUser(9)
 	asUser(10)
+	assert.Equal(c.t, runs, c.k3sRunsOn(hosts...), "the change of the spec restarts no server")
 	c.reconnect()
 }
 
@@ -146,8 +150,6 @@ func (s *dockerSuite) testEncryption(t *testing.T) {
 	machines := c.machineUIDs()
 	c.scenario(t, "the procedure", func() {
 		c.encryptSecrets(hosts...)
-		runs := c.k3sRunsOn(hosts...)
-		c.run("clusterctl rollout status lab --timeout " + patience.String())
 		c.awaitSpec(want)
 		for _, host := range hosts {
 			assert.Empty(c.t, c.keysIn(c.snapshotOf(host)), host)
@@ -159,7 +161,6 @@ func (s *dockerSuite) testEncryption(t *testing.T) {
 		assert.Equal(c.t, controlPlane.Generation, conditions.Get(controlPlane, controlplanev1.SpecValidCondition).ObservedGeneration)
 		assert.Equal(c.t, new(int32(3)), controlPlane.Status.UpToDateReplicas)
 		assert.Equal(c.t, machines, c.machineUIDs())
-		assert.Equal(c.t, runs, c.k3sRunsOn(hosts...), "the change of the spec restarts no server")
 	})
 	rollOut := func(command string) {
 		runs := c.k3sRunsOn(hosts...)
