@@ -183,6 +183,6 @@ conformance: deps test-binaries ## Run the conformance cases against the K3s emu
 
 .PHONY: bench
 bench: deps test-binaries ## Measure bootstrap data size, idle requests, memory, one reconcile and latency (also with 1,000 offline clusters)
-	go test -run '^$$' -bench . -benchtime 1x ./bootstrap/... ./internal/remote/connections ./pkg/conversion ./infrastructure/controllers
+	go test -run '^$$' -bench . -benchtime 1x ./bootstrap/... ./internal/remote/connections ./pkg/conversion ./infrastructure/controllers ./pkg/plugin/internal/up
 	go test -run '^$$' -bench . -benchtime 1x -timeout 30m ./test/integration
 	go test -tags e2e -run '^$$' -bench . -benchtime 1x -timeout 45m ./test/e2e/...

@@ -9,6 +9,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/capk3s/capk3s/hack/checkout"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostscript"
 	"github.com/capk3s/capk3s/test/releases"
 )
 
@@ -89,7 +91,7 @@ func (s *dockerSuite) testUpAfterPreviousRelease(t *testing.T) {
 
 	c.scenario(t, "the cluster of the release", func() {
 		release, _ := releases.Get("v0.9.0")
-		c.run("git clone --quiet . released; git -C released checkout --quiet " + release.Commit + "; make -C released up")
+		c.run("git clone --quiet " + hostscript.Words(checkout.Root()) + " released; git -C released checkout --quiet " + release.Commit + "; make -C released up")
 		c.writeManifest(released+up, "", "")
 		c.run(released + up + " -f lab.yaml")
 		c.attach()

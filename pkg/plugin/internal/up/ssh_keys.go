@@ -22,6 +22,7 @@ import (
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/input"
 	"github.com/capk3s/capk3s/internal/remote/sshauth"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 )
 
 // userKeys are the user's own SSH keys, which only sign logins.
@@ -95,7 +96,7 @@ func (k *userKeys) forHost(files []string) (signers []ssh.Signer) {
 }
 
 // keySecretName returns the name of the Secret with the cluster's own SSH key. Each host's Secret has a copy.
-func (b *blueprint) keySecretName() string { return b.cluster.Name + "-ssh-key" }
+func (b *blueprint) keySecretName() string { return target.SSHKeySecretName(b.cluster.Name) }
 
 // clusterKey returns nil if the cluster has no key of its own.
 func (b *blueprint) clusterKey() ssh.Signer {
