@@ -161,7 +161,8 @@ install_import() {
 		done
 	END
 	mv "$own/import.new" "$own/import.sh"
-	[ ! -e /etc/cluster-api/k3s/done ] || [ ! -e "$state/settings" ] || sh "$own/import.sh"
+	# A bootstrap that is still running may have passed its own import.
+	[ -z "$(ls -A /etc/cluster-api/k3s 2>/dev/null)" ] || [ ! -e "$state/settings" ] || sh "$own/import.sh"
 }
 
 # each_service SYSTEMD-FUNCTION OPENRC-FUNCTION accepts a service that a running cleanup removes meanwhile.

@@ -23,6 +23,7 @@ import (
 
 	"github.com/capk3s/capk3s/hack/checkout"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/internal/existinghosts"
 	"github.com/capk3s/capk3s/test/taskhost"
 	"github.com/capk3s/capk3s/test/tier"
 )
@@ -60,6 +61,21 @@ func TestUp_ResumesAfterEachStepWithTheSameKeys(t *testing.T) {
 	}
 	assert.Equal(t, s.secret("lab-ssh-key")[infrav1.PrivateKeyKey], s.secret("lab-workers-ssh-pi2")[infrav1.PrivateKeyKey])
 	assert.NotEqual(t, s.userKey.PEM, string(s.secret("lab-ssh-key")[infrav1.PrivateKeyKey]))
+}
+
+func TestUp_ImportsANewerBuildOnAHostWhoseBootstrapIsUnfinished(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 1)
+	const arguments = "-f ./lab.yaml --servers pi1"
+	systemctl := s.hosts[0].Read("/test/bin/systemctl")
+	s.hosts[0].Write("/test/bin/systemctl", "#!/bin/sh\n[ \"$1\" != start ]\n")
+	_, err := s.upUntil(arguments, "")
+	require.ErrorContains(t, err, "could not be started")
+
+	s.hosts[0].Write("/test/bin/systemctl", systemctl)
+	s.write("build/"+existinghosts.BuildTag, "v0.9.0-dev-2\n")
+	s.up(arguments)
+	assert.FileExists(t, s.hosts[0].Path(taskhost.DataDir+"/agent/images/capk3s-v0.9.0-dev-2.tar.gz"))
 }
 
 func TestUp_ChecksEverythingBeforeAnyChange(t *testing.T) {
