@@ -6,8 +6,10 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -152,15 +154,39 @@ func (c *siteCluster) k3sRunsOn(hosts ...string) (runs []string) {
 	return runs
 }
 
-// requireNoRequestForbidden checks the logs of all Pods that the providers have had.
+// requireNoRequestForbidden checks the logs of all Pods that the providers have had. It skips the first seconds of an API server, which
+// denies every request until it has loaded the roles. A missing permission is denied again afterwards.
 func requireNoRequestForbidden(t *testing.T, engine *environment.Engine) {
 	t.Helper()
 	logs, err := filepath.Glob(filepath.Join(engine.PodLogDir(), "capi-k3s-*_manager_*.log"))
 	require.NoError(t, err)
 	require.NotEmpty(t, logs)
+	starts := apiServerStarts(t, engine)
 	for _, path := range logs {
 		log, err := os.ReadFile(path)
 		require.NoError(t, err)
-		assert.Empty(t, regexp.MustCompile(`.*is forbidden: User.*`).FindString(string(log)), path)
+		for _, denial := range regexp.MustCompile(`(?m)^(\S+) .*is forbidden: User.*`).FindAllStringSubmatch(string(log), -1) {
+			at, err := time.Parse(time.RFC3339Nano, denial[1])
+			require.NoError(t, err)
+			duringStart := slices.ContainsFunc(starts, func(start time.Time) bool { return at.After(start) && at.Sub(start) < 3*time.Second })
+			require.True(t, duringStart, "%s: %s", path, denial[0])
+		}
 	}
+}
+
+// apiServerStarts returns the times at which the API servers on existing hosts began to serve.
+func apiServerStarts(t *testing.T, engine *environment.Engine) (starts []time.Time) {
+	t.Helper()
+	journals, err := filepath.Glob(filepath.Join(engine.PodLogDir(), "host-*.log"))
+	require.NoError(t, err)
+	for _, path := range journals {
+		journal, err := os.ReadFile(path)
+		require.NoError(t, err)
+		for _, line := range regexp.MustCompile(`I(\d{4} [\d:.]+) .*Serving securely on 127.0.0.1:6444`).FindAllSubmatch(journal, -1) {
+			start, err := time.Parse("2006 0102 15:04:05.999999", time.Now().UTC().Format("2006 ")+string(line[1]))
+			require.NoError(t, err)
+			starts = append(starts, start)
+		}
+	}
+	return starts
 }
