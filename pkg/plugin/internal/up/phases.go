@@ -69,7 +69,9 @@ func (r *run) phases() (description string, _ []phase) {
 		return "resume the creation of the cluster", slices.Concat([]phase{checkHosts, checkResumable}, create)
 	case hostAddition:
 		return "add hosts to the cluster, and update its providers", []phase{
-			{"Check the endpoint", checks, r.checkEndpoint}, checkHosts, {"Compare the hosts with the cluster", checks, r.checkConflicts},
+			{"Check the endpoint", checks, r.checkEndpoint},
+			checkHosts,
+			{"Compare the hosts with the cluster", checks, r.checkConflicts},
 			prepareHosts, install, addHosts, awaitCluster, backUp,
 		}
 	case backupOnly:
