@@ -191,6 +191,15 @@ kill -s KILL -- -$!`)
 		assert.Contains(c.t, c.run("! "+up+" --snapshot lab-*.snapshot.age --erase-hosts"), "a server responds")
 	})
 	c.scenario(t, "a backup from cron while the providers are stopped", c.testScheduledBackup)
+	c.scenario(t, "advice while the server works", func() {
+		for advice, interfaces := range map[string]string{"The cluster works": "! -i lo", "nothing serves the endpoint": ""} {
+			rule := "INPUT " + interfaces + " -d 192.0.2.11 -p tcp --syn --dport 6443 -j REJECT"
+			c.runOn("host-1", "iptables -I "+rule)
+			assert.Contains(c.t, c.run("! clusterctl k3s up lab"), advice)
+			assert.Contains(c.t, c.run("! clusterctl k3s up lab --erase-hosts --snapshot $(ls lab-*.snapshot.age)"), "needs no recovery")
+			c.runOn("host-1", "iptables -D "+rule)
+		}
+	})
 	c.scenario(t, "a new worker", func() {
 		c.run("clusterctl k3s up lab --workers pi2")
 		want.Workers = 1
@@ -216,7 +225,8 @@ kubectl wait deployments --all-namespaces --selector=cluster.x-k8s.io/provider -
 		c.interrupt(recovery+" --erase-hosts", "Wrote the cluster", "Stopping K3s", "Setting the previous", "Removing the previous", "Installing K3s", "Deleting the stale",
 			"Starting K3s", "Handing the cluster over", "Erasing the previous")
 		c.run("kubectl delete -f webhook.yaml")
-		c.run(recovery + " --erase-hosts")
+		assert.Contains(c.t, c.run("clusterctl k3s up lab --dry-run"), "would end the recovery")
+		c.run("clusterctl k3s up lab")
 		c.runOn("host-1", "! ls -d /var/lib/rancher/k3s/.capk3s-previous /var/lib/cluster-api-k3s-up/previous | grep .")
 		c.requireRecovered(want, token)
 		assert.Equal(c.t, worker, c.onlyWorker().Spec.ProviderID)
