@@ -66,11 +66,14 @@ func (c *upCluster) testCanceledRecovery(want clusterSpec) {
 	c.interrupt(recovery, "The restore failed")
 	assert.NotContains(c.t, c.run("cat up.log"), "k3s down")
 	c.runOn("host-1", "test ! -e "+volume)
+	// The cancellation meets a running restore.
+	c.runOn("host-1", `until pkill -STOP -f '^k3s server'; do sleep 0.1; done`)
 
 	c.run(readSection(c.t, "self-management.md", "Cancel a recovery").sh[0])
+	require.Empty(c.t, c.runOn("host-1", `pgrep -af '^(k3s server|tee /run/k3s-restore)' || true`), "the processes of the restore")
 	assert.Equal(c.t, before, c.runOn("host-1", files))
 	assert.Equal(c.t, backups, c.run("ls lab-*.age"))
-	c.run("until kubectl get --raw /readyz; do sleep 1; done")
+	c.run("timeout 600 sh -c 'until kubectl get --raw /readyz; do sleep 1; done'")
 	c.reconnect()
 	c.awaitSpec(want)
 	assert.Equal(c.t, []string{"newer"}, c.marks())

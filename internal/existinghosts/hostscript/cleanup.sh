@@ -117,6 +117,11 @@ restore_links
 [ -e "$state/existing" ] || write_durably existing "$(shared_files ! -newer "$state/machine")"
 save_existing_files
 
+# Stopping the service ends only the script that restores a snapshot. Its K3s would keep its ports, and write into the next data directory.
+if [ -e /etc/cluster-api/k3s/restore.sh ] && [ ! -e "$data/restored" ]; then
+	systemctl kill --signal=KILL k3s >/dev/null 2>&1 9<&- || true
+fi
+
 # The kubelet would mount the volumes again.
 for service in k3s k3s-agent; do
 	systemctl stop $service || rc-service $service stop || true

@@ -175,6 +175,8 @@ each_service() {
 }
 
 stop_unit() {
+	# The K3s that restores a snapshot would outlive the service.
+	[ ! -e /etc/cluster-api/k3s/restore.sh ] || [ -e "$data/restored" ] || systemctl kill --signal=KILL "$service" || true
 	systemctl --quiet disable "$service" && systemctl stop "$service"
 }
 
