@@ -48,8 +48,10 @@ func TestRead_IgnoresDeletedKeysWhoseBytesRemain(t *testing.T) {
 	t.Parallel()
 	files := map[string][]byte{"ServerCA": bytes.Repeat([]byte("x"), 20000)}
 	previous, replaced := snapshotfile.Bootstrap(t, "previous", files), snapshotfile.Node(t, "replaced", "v1.37.1+k3s1", true)
+	provider := snapshotfile.Entry{Key: providerPrefix + "capi-system/cluster-api", Value: []byte("{}")}
 	for _, compact := range []bool{false, true} {
 		snapshot := snapshotfile.Save(t, compact, previous, replaced, snapshotfile.Bootstrap(t, "next", files), previous.Deleted(), replaced.Deleted(),
+			provider, provider.Deleted(),
 			snapshotfile.Node(t, "a", "v1.35.9+k3s1", true), snapshotfile.Node(t, "a", "v1.35.10+k3s1", true), snapshotfile.Node(t, "b", "v1.35.9+k3s2", true),
 			snapshotfile.Node(t, "worker", "v1.36.1+k3s1", false))
 		require.True(t, strings.Contains(snapshot, previous.Key), "the control: the file has the deleted key")
