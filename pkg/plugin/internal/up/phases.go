@@ -80,8 +80,10 @@ func (r *run) phases() (description string, _ []phase) {
 		return "end the recovery of the cluster", []phase{checkAPI, enableWebhooks, erasePrevious, backUpAtOnce}
 	case recovery:
 		return "recover the cluster", slices.Concat([]phase{
-			{"Read the snapshot, and select its backup", checks, r.selectBackup}, checkHosts,
-			{"Check the previous servers, the K3s version and the tools", checks, r.planRecovery}, writeKeys,
+			{"Read the snapshot, and select its backup", checks, r.selectBackup},
+			checkHosts,
+			{"Check the previous servers, the K3s version and the tools", checks, r.planRecovery},
+			writeKeys,
 		}, restore)
 	case resumedRecovery:
 		return "resume the recovery of the cluster", slices.Concat([]phase{checkHosts, checkResumable}, restore)
