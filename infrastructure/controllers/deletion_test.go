@@ -25,6 +25,7 @@ func claimedScope() *machineScope {
 	s := &machineScope{
 		machine: &infrav1.KThreesSSHMachine{ObjectMeta: metav1.ObjectMeta{Name: "m"}, Spec: infrav1.KThreesSSHMachineSpec{Host: "a", ProviderID: testID}},
 		host:    &infrav1.KThreesSSHHost{ObjectMeta: metav1.ObjectMeta{Name: "a"}},
+		cluster: &clusterv1.Cluster{},
 		owner:   &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{DeletionTimestamp: new(metav1.Now())}},
 	}
 	claim.Claim{ID: testID, Machine: "m", Phase: claim.Claimed}.SetOn(s.host)
@@ -34,6 +35,10 @@ func claimedScope() *machineScope {
 
 func TestPlanRelease_ErasesOnlyAfterTheMachinesHooks(t *testing.T) {
 	now := time.Now()
+	failCleanup := func(s *machineScope) {
+		claim.Of(s.host).Release(now).SetOn(s.host)
+		s.host.Status.State = infrav1.HostQuarantined
+	}
 	for name, tc := range map[string]struct {
 		change          func(*machineScope)
 		releases, waits bool
@@ -50,6 +55,11 @@ func TestPlanRelease_ErasesOnlyAfterTheMachinesHooks(t *testing.T) {
 		"a different claim":     {func(s *machineScope) { s.machine.Spec.ProviderID = "other" }, false, false},
 		"during the cleanup":    {func(s *machineScope) { claim.Of(s.host).Release(now).SetOn(s.host) }, false, true},
 		"an overdue cleanup":    {func(s *machineScope) { claim.Of(s.host).Release(now.Add(-cleanupTimeout)).SetOn(s.host) }, false, false},
+		"a failed cleanup":      {failCleanup, false, false},
+		"a failed cleanup in a teardown": {func(s *machineScope) {
+			failCleanup(s)
+			s.cluster.DeletionTimestamp = new(metav1.Now())
+		}, false, true},
 	} {
 		s := claimedScope()
 		tc.change(s)
@@ -86,13 +96,31 @@ func TestProvider_EndsADeletionAndCleansTheHostLater(t *testing.T) {
 		// A missing Secret is reported even before the deletion.
 		f.awaitState(host, infrav1.HostQuarantined)
 		assert.Contains(t, f.await(host, reason), "keys")
-		f.patch(host, func() { claim.Of(host).Release(time.Now().Add(-cleanupTimeout)).SetOn(host) })
 		f.awaitGone(machine)
+		env.Refresh(t, host)
+		assert.Equal(t, claim.Released, claim.Of(host).Phase)
 
 		repair()
 		f.awaitState(host, infrav1.HostAvailable)
 		assert.NoFileExists(t, d.Path(tokenFile))
 	}
+}
+
+func TestProvider_GivesAQuarantinedHostToAReplacementAfterItsCleanup(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t).start()
+	d := f.addDisk(t, "a")
+	_, machine := f.provision("a")
+	f.routes.Delete("a")
+	f.deleteMachine(machine)
+	f.awaitGone(machine)
+
+	replacement := f.addMachine("b")
+	assert.Contains(t, f.await(replacement, infrav1.WaitingForHostReason), "Host a: Failed to connect")
+	d.Write("/var/lib/rancher/k3s/previous", "")
+	f.routes.Store("a", d.server.Address)
+	f.await(replacement, clusterv1.ReadyReason)
+	assert.NoFileExists(t, d.Path("/var/lib/rancher/k3s/previous"))
 }
 
 func TestProvider_ErasesNothingWithoutADeletedMachineOrDuringAMove(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// cleanupTimeout is how long the deletion of a machine waits for its host. The host's controller continues afterwards.
+// cleanupTimeout limits how long the deletion of a machine waits for its host. The host's controller continues afterwards.
 const cleanupTimeout = 5 * time.Minute
 
 // release has the host of a deleted machine erased, if that is allowed. It returns nil once the deletion may finish.
@@ -41,6 +41,10 @@ func planRelease(s *machineScope, now time.Time) (released claim.Claim, wait *re
 	switch {
 	case recorded.ID != "" && !isOwn:
 		return claim.Claim{}, nil
+	case recorded.Phase == claim.Released && s.host.Status.State == infrav1.HostQuarantined && !s.clusterDeleted():
+		// A control plane replaces a server only after its deletion. The host's controller retries the cleanup, and no machine gets
+		// the host until then.
+		return claim.Claim{}, nil
 	case recorded.Phase == claim.Released:
 		return claim.Claim{}, waitForCleanup(s.host, recorded.ReleasedAt.Add(cleanupTimeout).Sub(now))
 	case s.machine.Spec.Host == "":
@@ -56,6 +60,12 @@ func planRelease(s *machineScope, now time.Time) (released claim.Claim, wait *re
 		return claim.Claim{}, refusal.Wait(clusterv1.DeletingReason, "Waiting for the drain and the hooks of Machine %s", s.owner.Name)
 	}
 	return own.Release(now), waitForCleanup(s.host, cleanupTimeout)
+}
+
+// clusterDeleted reports whether the machine is part of a teardown. No replacement waits then, and the management cluster may be
+// deleted next, so a failed cleanup is worth the wait for its retries.
+func (s *machineScope) clusterDeleted() bool {
+	return s.cluster == nil || !s.cluster.DeletionTimestamp.IsZero()
 }
 
 func waitForCleanup(host *infrav1.KThreesSSHHost, remaining time.Duration) *refusal.Error {
