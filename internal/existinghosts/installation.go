@@ -22,6 +22,9 @@ const (
 	BuildTag    = "tag"
 )
 
+// AuthorizedAnnotation marks a host's Secret whose key "clusterctl k3s up" has authorized. That key is revoked when the host leaves.
+const AuthorizedAnnotation = "infrastructure.cluster.x-k8s.io/k3s-authorized-by-up"
+
 // BuildImage is the name of the image from "make up". No registry has it.
 const BuildImage = "localhost/capk3s"
 

@@ -13,6 +13,7 @@ func TestScripts_PassShellcheck(t *testing.T) {
 	programs.Skip(t, programs.Installed("shellcheck"))
 	taskhost.Shellcheck(t, Cleanup("id"))
 	taskhost.Shellcheck(t, SetAside("id"))
+	taskhost.Shellcheck(t, ReadMembership())
 }
 
 func TestParseReport_RefusesAnIncompleteReport(t *testing.T) {

@@ -25,6 +25,12 @@ type Report struct {
 
 	// Failure says why the operation or its job has failed. It is one of the scripts' own messages, never a command's output.
 	Failure string
+
+	// Membership is empty unless the operation has read it.
+	Membership Membership
+
+	// changed is true if the operation has changed authorized_keys.
+	changed bool
 }
 
 const maxAddresses = 16
@@ -70,6 +76,12 @@ func (r *Report) set(key, value string) {
 		r.CgroupV1 = value == "1"
 	case "bootstrapped":
 		r.Bootstrapped = true
+	case "cluster":
+		r.Membership.ClusterID, r.Membership.ClusterName, _ = strings.Cut(value, " ")
+	case "key":
+		r.Membership.addKey(value)
+	case "changed":
+		r.changed = true
 	case "name":
 		r.HostName = value
 	}

@@ -1,0 +1,144 @@
+package hostops
+
+import (
+	_ "embed" // For the script.
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"golang.org/x/crypto/ssh"
+
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostscript"
+	"github.com/capk3s/capk3s/pkg/refusal"
+)
+
+//go:embed membership.sh
+var membership string
+
+// reservationLifetime limits how long a killed command keeps other commands from a host.
+const reservationLifetime = 10 * time.Minute
+
+// Membership is what "clusterctl k3s up" has recorded on a host. It is empty on a host of v0.9.0.
+type Membership struct {
+	// ClusterID and ClusterName are empty unless the host is assigned to a cluster.
+	ClusterID, ClusterName string
+
+	// Keys maps each public key that may be authorized to the ID of its cluster.
+	Keys map[string]string
+}
+
+// KeysOf returns the recorded keys of a cluster.
+func (m Membership) KeysOf(clusterID string) (keys []string) {
+	for key, id := range m.Keys {
+		if id == clusterID {
+			keys = append(keys, key)
+		}
+	}
+	slices.Sort(keys)
+	return keys
+}
+
+// addKey ignores a malformed line. A part of a key would match other keys too.
+func (m *Membership) addKey(line string) {
+	id, text, _ := strings.Cut(line, " ")
+	key, _, _, _, err := ssh.ParseAuthorizedKey([]byte(text))
+	if err != nil {
+		return
+	}
+	if m.Keys == nil {
+		m.Keys = map[string]string{}
+	}
+	m.Keys[KeyText(key)] = id
+}
+
+// KeyText returns the type and the data of a public key, as authorized_keys has them. The functions of this package take that form.
+func KeyText(key ssh.PublicKey) string {
+	return strings.TrimSpace(string(ssh.MarshalAuthorizedKey(key)))
+}
+
+// ReadMembership reports the host's [Membership].
+func ReadMembership() string { return membershipScript("read_membership") }
+
+// Reserve keeps commands with a different token from the host, and reports its [Membership]. The reservation ends with
+// [EndReservation], with a reboot, or after ten minutes.
+func Reserve(token, clusterName string) string {
+	return membershipScript("reserve", token, lifetime(), clusterName)
+}
+
+// EndReservation does nothing if a different command has the host.
+func EndReservation(token string) string { return membershipScript("end_reservation", token) }
+
+// Assign gives the host to a cluster until [Leave], and extends the reservation. It fails unless the token still has the host.
+func Assign(token, clusterID, clusterName string) string {
+	return membershipScript("assign", token, lifetime(), clusterID, clusterName)
+}
+
+func lifetime() string { return strconv.Itoa(int(reservationLifetime.Seconds())) }
+
+func membershipScript(command ...string) string {
+	return header("none") + hostscript.Common + hostscript.Preflight + operations + membership + hostscript.Words(command...)
+}
+
+// Login is a connection to a host.
+type Login interface {
+	Run(script string) (string, *refusal.Error)
+	RunAsUser(script string) (string, *refusal.Error)
+}
+
+// Authorize records a cluster's key on the host, and then adds it to the authorized_keys of the login's user, unless it is there.
+func Authorize(login Login, clusterID, clusterName, key string) (added bool, _ *refusal.Error) {
+	if _, refused := perform(login.Run, "record_key", clusterID, key); refused != nil {
+		return false, refused
+	}
+	report, refused := perform(login.RunAsUser, "authorize", key, clusterName)
+	return report.changed, refused
+}
+
+// Revoke reverses [Authorize], also that of v0.9.0. It keeps a key that the user has authorized.
+func Revoke(login Login, keys ...string) (removed bool, _ *refusal.Error) {
+	report, refused := perform(login.RunAsUser, append([]string{"revoke"}, keys...)...)
+	if refused == nil {
+		_, refused = perform(login.Run, append([]string{"forget_keys"}, keys...)...)
+	}
+	return report.changed, refused
+}
+
+// Leave revokes the keys, and all others that the host has recorded for their cluster. It ends the host's assignment to that cluster,
+// and removes the providers' image unless the host is still in use. The given keys are revoked last, so a retry can log in with them.
+func Leave(login Login, keys ...string) (removed bool, _ *refusal.Error) {
+	found, refused := perform(login.Run, "read_membership")
+	if refused != nil {
+		return false, refused
+	}
+	clusterID := "none"
+	for _, key := range keys {
+		if id, isRecorded := found.Membership.Keys[key]; isRecorded {
+			clusterID = id
+		}
+	}
+	others := slices.DeleteFunc(found.Membership.KeysOf(clusterID), func(key string) bool { return slices.Contains(keys, key) })
+	if len(others) > 0 {
+		if removed, refused = Revoke(login, others...); refused != nil {
+			return removed, refused
+		}
+	}
+	if _, refused := perform(login.Run, append([]string{"leave", clusterID}, keys...)...); refused != nil {
+		return removed, refused
+	}
+	report, refused := perform(login.RunAsUser, append([]string{"revoke"}, keys...)...)
+	return removed || report.changed, refused
+}
+
+func perform(run func(string) (string, *refusal.Error), command ...string) (Report, *refusal.Error) {
+	printed, refused := run(membershipScript(command...))
+	if refused != nil {
+		return Report{}, refused
+	}
+	report, refused := ParseReport(printed)
+	if refused == nil && report.Failure != "" {
+		refused = refusal.New(infrav1.CleanupFailedReason, "The cluster's SSH key could not be changed: %s", report.Failure)
+	}
+	return report, refused
+}
