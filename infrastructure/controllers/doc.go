@@ -8,6 +8,7 @@
 //  4. The machine controller stores host and providerID, and never reserves again. Only then does it send the bootstrap data.
 //  5. When the Machine waits for the deletion of its infrastructure, the machine controller releases the claim.
 //  6. The host controller erases the host, if its disk still has that claim.
+//  7. When the host's object is deleted too, the host controller revokes its key, if "clusterctl k3s up" has authorized it.
 //
 // A missing machine authorizes nothing, because a move or a restore may not have created it yet. At rest, neither controller connects,
 // unless an annotation requests a check.

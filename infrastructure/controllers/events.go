@@ -1,6 +1,9 @@
 package controllers
 
 import (
+	"cmp"
+	"fmt"
+
 	corev1 "k8s.io/api/core/v1"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
@@ -16,6 +19,9 @@ const (
 	cleanupStartedEvent   = "CleanupStarted"
 	cleanedEvent          = "Cleaned"
 	quarantinedEvent      = "Quarantined"
+	leftEvent             = "Left"
+	keyKeptEvent          = "KeyKept"
+	dataKeptEvent         = "DataKept"
 )
 
 // maxEventMessage is below the API server's limit.
@@ -40,4 +46,29 @@ func (p *Provider) recordClaimChange(host *infrav1.KThreesSSHHost, before claim.
 func (p *Provider) recordQuarantine(host *infrav1.KThreesSSHHost, result hostResult) {
 	message := "Quarantined host " + host.Name + ", which Machine " + result.claim.Machine + " had used. " + result.problem.Message
 	p.Recorder.Eventf(host, nil, corev1.EventTypeWarning, quarantinedEvent, quarantinedEvent, "%s", text.Truncate(message, maxEventMessage))
+}
+
+// recordDeparture records the result for a deleted host that "clusterctl k3s up" had authorized.
+func (p *Provider) recordDeparture(host *infrav1.KThreesSSHHost, result departure) {
+	emit := func(kind, reason, format string, arguments ...any) {
+		p.Recorder.Eventf(host, nil, kind, reason, reason, "%s", text.Truncate(fmt.Sprintf(format, arguments...), maxEventMessage))
+	}
+	switch {
+	case result.failure != nil:
+		emit(corev1.EventTypeWarning, keyKeptEvent, "Host %s keeps the cluster's SSH key, unless you have removed it. %s. When the host is back, "+
+			"run clusterctl k3s up NAME or clusterctl k3s down NAME to remove the key", host.Name, result.failure.Message)
+		return
+	case result.user != "":
+		emit(corev1.EventTypeNormal, keyKeptEvent, "Kept the cluster's SSH key on host %s, because %s uses the same host", host.Name, result.user)
+		return
+	case result.revoked:
+		emit(corev1.EventTypeNormal, leftEvent, "Removed the cluster's SSH key from host %s", host.Name)
+	default:
+		emit(corev1.EventTypeWarning, keyKeptEvent, "Host %s keeps the cluster's SSH key, because clusterctl k3s up did not write that line. "+
+			"Remove it from the authorized_keys of user %s", host.Name, cmp.Or(host.Spec.User, "root"))
+	}
+	if disk := result.disk; disk.Claim != "" {
+		emit(corev1.EventTypeWarning, dataKeptEvent, "Host %s still has the data of machine %s, and may run K3s. See "+manual+"#free-a-host",
+			host.Name, cmp.Or(disk.Owner, disk.Claim))
+	}
 }

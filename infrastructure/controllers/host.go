@@ -30,7 +30,7 @@ func (p *Provider) reconcileHost(ctx context.Context, key client.ObjectKey) (tim
 	if host.DeletionTimestamp.IsZero() {
 		err = p.addFinalizer(ctx, host)
 	} else if s.holder(claim.Of(host).ID) == nil {
-		return 0, p.removeFinalizer(ctx, host)
+		return p.finishDeletion(ctx, host)
 	}
 	if err != nil {
 		return 0, err

@@ -117,8 +117,8 @@ func secretOfHost(_ context.Context, host client.Object) []ctrl.Request {
 	return []ctrl.Request{{NamespacedName: client.ObjectKey{Namespace: host.GetNamespace(), Name: secretNameOf(host)[0]}}}
 }
 
-// reconcileSecret keeps a Secret while one of its hosts has a claim. A teardown deletes the Secret together with the Cluster, but
-// the cleanup still needs it.
+// reconcileSecret keeps a Secret while one of its hosts needs it. A teardown deletes the Secret together with the Cluster, before the
+// cleanup.
 func (p *Provider) reconcileSecret(ctx context.Context, key client.ObjectKey) (time.Duration, error) {
 	secret := newSecretName()
 	if err := p.secrets.Get(ctx, key, secret); err != nil {
@@ -129,11 +129,17 @@ func (p *Provider) reconcileSecret(ctx context.Context, key client.ObjectKey) (t
 		return 0, err
 	}
 	// The cache also has the hosts of other operators, so all of them come to the same result.
-	switch needed := slices.ContainsFunc(hosts, func(host infrav1.KThreesSSHHost) bool { return claim.Of(&host).ID != "" }); {
+	switch needed := slices.ContainsFunc(hosts, needsSecret); {
 	case !needed:
 		return 0, p.removeFinalizer(ctx, secret)
 	case secret.DeletionTimestamp.IsZero():
 		return 0, p.addFinalizer(ctx, secret)
 	}
 	return 0, nil
+}
+
+// needsSecret reports whether a host has a claim, or is deleted and may have a key to revoke.
+func needsSecret(host infrav1.KThreesSSHHost) bool {
+	leaving := !host.DeletionTimestamp.IsZero() && slices.Contains(host.Finalizers, infrav1.Finalizer)
+	return leaving || claim.Of(&host).ID != ""
 }

@@ -25,6 +25,9 @@ const (
 // AuthorizedAnnotation marks a host's Secret whose key "clusterctl k3s up" has authorized. That key is revoked when the host leaves.
 const AuthorizedAnnotation = "infrastructure.cluster.x-k8s.io/k3s-authorized-by-up"
 
+// KeySecretName returns the name of the Secret in which "clusterctl k3s up" stores a cluster's own SSH key.
+func KeySecretName(cluster string) string { return cluster + "-ssh-key" }
+
 // BuildImage is the name of the image from "make up". No registry has it.
 const BuildImage = "localhost/capk3s"
 

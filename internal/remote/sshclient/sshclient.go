@@ -86,15 +86,27 @@ func NewUserTarget(host *infrav1.KThreesSSHHostSpec, trust *sshauth.Trust, keys 
 }
 
 // Run opens a connection for one call of [Connection.Run].
-func (t *Target) Run(ctx context.Context, script string) (string, *refusal.Error) {
+func (t *Target) Run(ctx context.Context, script string) (output string, refused *refusal.Error) {
+	refused = t.Use(ctx, func(connection *Connection) (refused *refusal.Error) {
+		output, refused = connection.Run(script)
+		return refused
+	})
+	return output, refused
+}
+
+// Use opens a connection for the duration of a function. Unlike [Target.Connect], it has the operator's limits for a hostile host.
+func (t *Target) Use(ctx context.Context, use func(*Connection) *refusal.Error) *refusal.Error {
 	defer isolation.Wait(ctx)()
 	connection, refused := t.connect(ctx, maxReceived)
 	if refused != nil {
-		return "", refused
+		return refused
 	}
 	defer connection.Close()
-	return connection.Run(script)
+	return use(connection)
 }
+
+// PublicKey returns the public part of the key of a target from [NewTarget].
+func (t *Target) PublicKey() ssh.PublicKey { return t.signers[0].PublicKey() }
 
 // Connect logs in for several operations. The connection is closed when ctx ends.
 func (t *Target) Connect(ctx context.Context) (*Connection, *refusal.Error) {

@@ -7,11 +7,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/capk3s/capk3s/internal/existinghosts"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
 )
 
 // SSHKeySecretName returns the name of the Secret in which "up" stores a cluster's own SSH key.
-func SSHKeySecretName(cluster string) string { return cluster + "-ssh-key" }
+func SSHKeySecretName(cluster string) string { return existinghosts.KeySecretName(cluster) }
 
 // ManagesItself reports whether the workload cluster is the management cluster. It returns false if it cannot tell, for example if the
 // user may not read Namespaces, so use it only for advice.
