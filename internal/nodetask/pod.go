@@ -108,8 +108,8 @@ func startError(pod *corev1.Pod, image string, now time.Time) error {
 		switch waiting := ptr.Deref(container.State.Waiting, corev1.ContainerStateWaiting{}); waiting.Reason {
 		case "", "ContainerCreating", "PodInitializing":
 		case "ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName", "RegistryUnavailable", "SignatureValidationFailed":
-			return fmt.Errorf("image %s cannot be pulled (%s). Mirror or preload the image, or set spec.nodeTasks.imageRepository",
-				image, detail(waiting.Reason, waiting.Message))
+			return fmt.Errorf("image %s cannot be pulled (%s). Check that the version in its tag is a K3s release. If it is, mirror or "+
+				"preload the image, or set spec.nodeTasks.imageRepository", image, detail(waiting.Reason, waiting.Message))
 		default:
 			return fmt.Errorf("the Pod's container cannot start (%s). Check the container runtime on the host", detail(waiting.Reason, waiting.Message))
 		}

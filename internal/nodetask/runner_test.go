@@ -183,8 +183,8 @@ func TestRunner_DeletesThePodIfATaskCannotStart(t *testing.T) {
 	t.Parallel()
 	startFailed := corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{Reason: "StartError", ExitCode: 128}}
 	for want, prepare := range map[string]func(*cluster){
-		"image task:v1 cannot be pulled (ErrImagePull: not found). Mirror": func(c *cluster) { c.status = waiting("ErrImagePull", "not found") },
-		"container cannot start (CreateContainerError)":                    func(c *cluster) { c.status = waiting("CreateContainerError", "") },
+		"image task:v1 cannot be pulled (ErrImagePull: not found). Check that the version": func(c *cluster) { c.status = waiting("ErrImagePull", "not found") },
+		"container cannot start (CreateContainerError)":                                    func(c *cluster) { c.status = waiting("CreateContainerError", "") },
 		"container ended (StartError, exit code 128)": func(c *cluster) {
 			c.status = corev1.PodStatus{Phase: corev1.PodFailed, ContainerStatuses: []corev1.ContainerStatus{{State: startFailed}}}
 		},
