@@ -1,7 +1,9 @@
 package existinghost
 
 import (
+	"fmt"
 	"os"
+	"strings"
 	"testing"
 	"time"
 
@@ -14,9 +16,11 @@ import (
 )
 
 // cleanUpAsProvider sends the current cleanup for the claim "own".
-func (h host) cleanUpAsProvider() string {
+func (h host) cleanUpAsProvider() string { return h.sh("sh " + h.writeCleanup() + " --force") }
+
+func (h host) writeCleanup() (path string) {
 	h.Write("/test/cleanup.sh", "machine=own\ndata="+dataDir+"\nbin=/usr/local/bin\nendpoint=\n"+hostscript.Common+hostscript.Cleanup)
-	return h.sh("sh /test/cleanup.sh --force")
+	return "/test/cleanup.sh"
 }
 
 func TestCleanup_KeepsAK3sThatWasInstalledAfterTheMachines(t *testing.T) {
@@ -35,6 +39,112 @@ func TestCleanup_KeepsAK3sThatWasInstalledAfterTheMachines(t *testing.T) {
 		h.Run("sh", "-c", uninstall)
 		assert.Empty(t, h.cleanUpAsProvider())
 	})
+}
+
+// writeLater writes a file that is newer than all others, whatever the resolution of the file system's clock.
+func (h host) writeLater(path string) {
+	h.Write(path, "later")
+	require.NoError(h.t, os.Chtimes(h.Path(path), time.Time{}, time.Now().Add(time.Minute)))
+}
+
+func TestCleanup_KeepsADifferentKubernetesThatWasInstalledLater(t *testing.T) {
+	t.Parallel()
+	const kubeletState = "/var/lib/kubelet/cpu_manager_state"
+	for name, tc := range map[string]struct {
+		file       string
+		uninstalls bool
+	}{
+		"any kubelet instead of K3s": {kubeletState, true},
+		"RKE2 beside K3s":            {"/var/lib/rancher/rke2/agent/client-kubelet.crt", false},
+		"kubeadm beside K3s":         {"/etc/kubernetes/kubelet.conf", false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			eachInstaller(t, func(t *testing.T, h host) {
+				require.Empty(t, h.bootstrap(sshMachine(), "own"))
+				if tc.uninstalls {
+					h.Run("sh", "-c", "K3S_DATA_DIR="+dataDir+" sh /test/bin/k3s-uninstall.sh; true")
+					// An earlier cleanup has failed.
+					h.Write(state+"/uninstall.log", "")
+				}
+				h.writeLater(tc.file)
+				for _, directory := range []string{"/var/lib/kubelet/pods/1", "/var/lib/cni/networks/a", "/var/log/pods/default_a_1"} {
+					h.Write(directory+"/file", "of a different cluster")
+				}
+				before := h.files()
+				assert.Contains(t, h.cleanUpAsProvider(), "nothing was removed, because the host has a different Kubernetes")
+				assert.Equal(t, before, h.files())
+
+				h.Remove(tc.file)
+				assert.Empty(t, h.cleanUpAsProvider())
+			})
+		})
+	}
+}
+
+func TestCleanup_KeepsTheFilesOfARunningKubelet(t *testing.T) {
+	t.Parallel()
+	eachInstaller(t, func(t *testing.T, h host) {
+		require.Empty(t, h.bootstrap(sshMachine(), "own"))
+		h.Write("/var/lib/kubelet/pods/1/file", "of a different cluster")
+		assert.Contains(t, h.sh("printf kubelet >/proc/$$/comm; sh "+h.writeCleanup()+" --force; exit $?"), "a different Kubernetes")
+		assert.FileExists(t, h.Path("/var/lib/kubelet/pods/1/file"))
+	})
+}
+
+func TestCleanup_ErasesTheKubeletOfItsOwnK3s(t *testing.T) {
+	t.Parallel()
+	for _, interrupted := range []bool{false, true} {
+		h := newHost(t)
+		h.Write("/etc/kubernetes/kubelet.conf", "of an installation from before the claim")
+		require.NoError(t, os.Chtimes(h.Path("/etc/kubernetes/kubelet.conf"), time.Time{}, time.Now().Add(-time.Hour)))
+		before := h.files()
+		require.Empty(t, h.bootstrap(sshMachine(), "own"))
+		h.Write("/var/lib/kubelet/cpu_manager_state", "")
+		if interrupted {
+			h.Run("sh", "-c", "K3S_DATA_DIR="+dataDir+" sh /test/bin/k3s-uninstall.sh")
+			h.writeLater(state + "/uninstall.log")
+		}
+		require.Empty(t, h.cleanUpAsProvider())
+		assert.Equal(t, before, h.files())
+	}
+}
+
+func TestCleanup_RemovesTheFilesOfAnInterruptedUpdate(t *testing.T) {
+	t.Parallel()
+	const update = dataDir + "/capk3s-update"
+	for _, phase := range []string{"staged", "trying-next", "done", "rolled-back"} {
+		t.Run(phase, func(t *testing.T) {
+			eachInstaller(t, func(t *testing.T, h host) {
+				h.Write("/etc/own", "own")
+				h.Write("/etc/replaced", "own")
+				before := h.files()
+				m := sshMachine()
+				m.Files = []bootdata.File{{Path: "/etc/replaced", Content: []byte("of the bootstrap")}}
+				require.Empty(t, h.bootstrap(m, "own"))
+
+				h.Write(update+"/id", "a")
+				h.Write(update+"/phase."+phase, "")
+				for number, path := range []string{"/etc/own", "/etc/replaced", "/etc/new/it's added", "/var/pods/agent/pod-manifests/vip.yaml"} {
+					h.Write(fmt.Sprintf("%s/files/%d/path", update, number), path+"\n")
+					stem := strings.Replace(path, "pod-manifests/", "pod-manifests/.", 1)
+					h.Write(stem+".capk3s-next", "of the update")
+					if previous, exists := h.files()[path]; exists && phase != "staged" {
+						h.Write(stem+".capk3s-previous", previous)
+						h.Write(stem+".capk3s-revert", previous)
+					}
+					if phase == "trying-next" || phase == "done" {
+						h.Write(path, "of the update")
+					}
+				}
+				for _, path := range []string{"/test/bin/k3s.capk3s-next", "/etc/systemd/system/capk3s-task.service.capk3s-new", "/run/capk3s-image-file"} {
+					h.Write(path, "")
+				}
+				require.Empty(t, h.cleanUpAsProvider())
+				assert.Equal(t, before, h.files())
+				assert.NoFileExists(t, h.Path("/test/bin/k3s.capk3s-next"), "the state of its update is lost")
+			})
+		})
+	}
 }
 
 func TestCleanup_KeepsTheFilesFromBeforeTheClaim(t *testing.T) {

@@ -36,6 +36,11 @@ elif [ -e "$state/owner" ]; then
 	exit
 fi
 
+# The scripts of K3s erase the directory, the network and the firewall rules of any kubelet, so they cannot run beside a different one.
+sign=$(different_kubernetes)
+[ -z "$sign" ] || fail "nothing was removed, because the host has a different Kubernetes ($sign). If you need it, remove the host from its pool," \
+	"delete the files of K3s by hand, and delete $state. Otherwise uninstall it"
+
 # Up to v0.8.0, this unit had a name that makes the uninstall script keep K3s.
 if [ -e "$units/k3s-agent-unlock.service" ]; then
 	systemctl stop k3s-agent-unlock.service || true
@@ -59,6 +64,7 @@ if [ -e "$units/capk3s-task.service" ]; then
 	systemctl disable --quiet --now capk3s-task.service
 	rm "$units/capk3s-task.service"
 fi
+remove_task_files
 
 # The scripts of K3s delete these directories too, and descend into any mount below them.
 cleaned="$directories $shared_directories"
@@ -126,6 +132,9 @@ fi
 for service in k3s k3s-agent; do
 	systemctl stop $service || rc-service $service stop || true
 done >"$state/uninstall.log" 2>&1 9<&-
+# From now on, the time of that log distinguishes the files of this kubelet from those of a later one.
+touch "$state/uninstall.log"
+sync
 remove_docker_containers >>"$state/uninstall.log" 2>&1 9<&-
 for name in k3s-killall.sh k3s-uninstall.sh k3s-agent-uninstall.sh; do
 	require_detached

@@ -63,3 +63,74 @@ remove_cni_rules() (
 	! printf '%s\n' "$rules" | grep -q 'cali:.*IPIP packets' || ip address flush dev tunl0 || true
 	printf '%s\n' "$rules" | grep -Ev -- "$pattern" | "$1-restore" || true
 )
+
+# different_kubernetes prints a sign of a Kubernetes that is not the Machine's K3s, or nothing.
+different_kubernetes() {
+	{
+		# The kubelet of K3s has no process of its own. One in a container counts only if it uses the host's directory.
+		grep -lxE 'kubelet|kubelite' /proc/[0-9]*/comm | while read -r name; do
+			root=${name%/comm}/root
+			if same_file "$root/" / || same_file "$root/var/lib/kubelet" /var/lib/kubelet; then echo "a kubelet is running"; fi
+		done
+		# Every kubelet writes these files when it starts, and the uninstall script of K3s removes them, unless it is interrupted.
+		if [ -z "$(first_service)" ] && [ ! -e "$data/agent/client-kubelet.key" ]; then
+			set --
+			[ ! -e "$state/uninstall.log" ] || set -- -newer "$state/uninstall.log"
+			find -H /var/lib/kubelet -maxdepth 1 -name '*_manager_state' "$@" || true
+		fi
+		# A stopped installation beside K3s can be recognized only by the place of its kubelet's credentials.
+		find /etc/kubernetes/kubelet.conf /var/lib/rancher/rke2/agent/client-kubelet.crt /var/lib/k0s/kubelet.conf \
+			/var/snap/microk8s/current/credentials/kubelet.config -type f -newer "$state/machine" || true
+	} 2>/dev/null | sed -n 1p
+}
+
+same_file() {
+	[ -e "$1" ] && [ "$(stat -Lc %d:%i "$1")" = "$(stat -Lc %d:%i "$2")" ]
+}
+
+# remove_task_files removes the files that an interrupted node task has left outside the directories of K3s. Package updatetask
+# describes the state of an update.
+remove_task_files() {
+	update=$data/capk3s-update
+	for entry in "$update"/files/*; do
+		[ -s "$entry/path" ] || continue
+		path=$(cat "$entry/path")
+		stem=$path
+		case ${path%/*} in */agent/pod-manifests) stem=${path%/*}/.${path##*/} ;; esac
+		case $(echo "$update"/phase.*) in *.exchanging-* | *.trying-next | *.done | *.failed) record_updated_file ;; esac
+		remove_versions "$stem"
+		# A second attempt must not record the file again.
+		rm "$entry/path"
+	done
+	rm -f "$units/capk3s-task.service.capk3s-new" "$units/multi-user.target.wants/capk3s-task.service" /run/capk3s-image-file
+	# The state is lost if K3s was uninstalled by hand. A server that a recovery has set aside may still need its files.
+	[ ! -e "$previous/machine" ] || return 0
+	remove_versions "$bin/k3s" /opt/bin/k3s
+	for record in "$state"/files/*; do
+		[ ! -s "$record/path" ] || remove_versions "$(cat "$record/path")"
+	done
+}
+
+# record_updated_file adds $path to the files that the cleanup removes or restores, as the end of the update would have done.
+record_updated_file() {
+	[ "${entry##*/}" != binary ] && [ -e "$path" ] || return 0
+	record=$(grep -lFx "$path" "$state"/files/*/path 2>/dev/null | tail -n 1)
+	record=${record%/path}
+	if [ -z "$record" ]; then
+		record=$state/files/update-interrupted-${entry##*/}
+		mkdir -p "$record"
+		[ ! -e "$stem.capk3s-previous" ] || cp -p "$stem.capk3s-previous" "$record/previous"
+		printf %s "$path" >"$record/path"
+	fi
+	[ ! -e "$record/previous" ] || cp "$path" "$record/written"
+	sync
+}
+
+# remove_versions PATH... removes the other versions of each file.
+remove_versions() {
+	for file; do
+		for version in "$file.capk3s-next" "$file.capk3s-previous" "$file.capk3s-switch" "$file.capk3s-revert"; do
+			[ ! -f "$version" ] || rm "$version"
+		done
+	done
+}
