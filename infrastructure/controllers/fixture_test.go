@@ -106,6 +106,7 @@ func (f *fixture) start() *fixture {
 // startIn runs the provider until stop is called or the test ends. An error of afterWrite replaces the API server's response.
 func (f *fixture) startIn(namespace string, afterWrite func() error) (stop func()) {
 	access := rest.CopyConfig(env.Config)
+	access.Impersonate.UserName = f.grantRole()
 	access.Wrap(func(next http.RoundTripper) http.RoundTripper { return observedTransport{next, afterWrite} })
 	mgr, err := ctrl.NewManager(access, ctrl.Options{
 		Scheme: env.Scheme, Metrics: metricsserver.Options{BindAddress: "0"}, Controller: config.Controller{SkipNameValidation: new(true)},
