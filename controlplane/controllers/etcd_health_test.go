@@ -334,3 +334,41 @@ func TestProbeAndDecide_WaitsForATurnOnlyAtRest(t *testing.T) {
 		})
 	}
 }
+
+func TestEtcdCondition_AdvisesNoRepairDuringARequestedRestart(t *testing.T) {
+	updating := func(machine string, phase inplace.Phase, since time.Duration) func(*scope) {
+		return func(s *scope) {
+			s.inPlace.record = inplace.Record{Machine: machine, Phase: phase, Since: metav1.NewTime(s.now.Add(-since))}
+		}
+	}
+	rotating := func(since time.Duration) func(*scope) {
+		return func(s *scope) {
+			s.rotation.record.Restarting = "m1"
+			s.rotation.record.Since = metav1.NewTime(s.now.Add(-since))
+		}
+	}
+	for name, tc := range map[string]struct {
+		change   func(*scope)
+		expected bool
+	}{
+		"update":                       {updating("m1", inplace.Switching, time.Minute), true},
+		"update that takes too long":   {updating("m1", inplace.Switching, 6*time.Minute), false},
+		"update that has not begun":    {updating("m1", inplace.Staging, time.Minute), false},
+		"update of a different server": {updating("m0", inplace.Switching, time.Minute), false},
+		"rotation":                     {rotating(time.Minute), true},
+		"rotation that takes too long": {rotating(3 * time.Minute), false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := probedScope(3, downMember)
+			tc.change(s)
+			want := "#repair-or-replace-a-member"
+			if tc.expected {
+				want = "K3s is restarting"
+			}
+			c := etcdCondition(s)
+			assert.Equal(t, metav1.ConditionFalse, c.Status)
+			assert.Contains(t, c.Message, want)
+			assert.Error(t, s.etcd().CanRemove(s.Machines["m2"]))
+		})
+	}
+}

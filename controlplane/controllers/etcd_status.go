@@ -120,3 +120,14 @@ func (r *Reconciler) reportEtcd(s *scope) {
 		r.event(s, corev1.EventTypeWarning, c.Reason, "Wait", "%s", c.Message)
 	}
 }
+
+// restartingServers returns the names of the Machines whose etcd member is expected to be down, because the operator restarts K3s.
+func (s *scope) restartingServers() (names []string) {
+	if update := s.inPlace.record; update.Restarts(s.now) {
+		names = append(names, update.Machine)
+	}
+	if rotation := s.rotation.record; rotation.Restarts(s.now) {
+		names = append(names, rotation.Restarting)
+	}
+	return names
+}

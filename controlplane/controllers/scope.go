@@ -197,7 +197,7 @@ func (s *scope) etcd() *etcd.View {
 	return &etcd.View{
 		Now: s.now, External: !s.embeddedEtcd(), Initialized: s.initialized(), Machines: s.Machines, InfraMachines: s.InfraMachines,
 		Nodes: w.Nodes, NodesErr: w.NodesErr, Members: w.Members, MembersErr: w.MembersErr, LeaseHolder: w.LeaseHolder,
-		Probes: s.probes, InterruptedSince: s.probesInterruptedSince,
+		Probes: s.probes, InterruptedSince: s.probesInterruptedSince, Restarting: s.restartingServers(),
 	}
 }
 

@@ -48,6 +48,9 @@ func (v *View) failure(machine *clusterv1.Machine) string {
 	if v.memberIsStarting(machine) {
 		return "The etcd member is starting"
 	}
+	if slices.Contains(v.Restarting, machine.Name) {
+		return "K3s is restarting, as the operator requested"
+	}
 	probe := v.probeOf(machine)
 	message := "The etcd member is not healthy: " + probe.Cause
 	if probe.State == etcdprobe.CutOff && v.clusterAPIIsStale(machine) {
@@ -79,6 +82,9 @@ func (v *View) NoMemberFailing() *refusal.Error {
 	for _, machine := range v.sorted() {
 		if v.memberIsStarting(machine) {
 			return refusal.Wait(MemberFailingReason, "Waiting for the etcd member of Machine %s to start", machine.Name)
+		}
+		if v.IsFailing(machine) && slices.Contains(v.Restarting, machine.Name) {
+			return refusal.Wait(MemberFailingReason, "Waiting for Machine %s to restart K3s", machine.Name)
 		}
 		if v.IsFailing(machine) {
 			return refusal.New(MemberFailingReason, "Waiting for Machine %s to recover or be removed. %s", machine.Name, v.failure(machine))

@@ -49,6 +49,9 @@ type View struct {
 	// InterruptedSince is the time since which every reconcile had an interrupted probe, or zero.
 	InterruptedSince time.Time
 
+	// Restarting has the names of the Machines on which the operator is restarting K3s. It affects only messages.
+	Restarting []string
+
 	// LeaseHolder is the host name of the server that removes etcd members, or empty if it is unknown.
 	LeaseHolder string
 }

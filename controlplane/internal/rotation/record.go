@@ -140,3 +140,8 @@ func (r Record) MayMislabel(taken time.Time) bool {
 	}
 	return r.ReencryptedUntil.IsZero() || !taken.After(r.ReencryptedUntil.Time)
 }
+
+// Restarts reports whether an outage of K3s is expected on the server that Restarting names.
+func (r Record) Restarts(now time.Time) bool {
+	return r.Restarting != "" && now.Sub(r.Since.Time) < maxErrorDelay
+}

@@ -141,6 +141,12 @@ func (r Record) Started() bool {
 // be replaced.
 func (r Record) Exclusive(now time.Time) bool { return r.Started() && now.Before(r.Deadline()) }
 
+// Restarts reports whether an outage of K3s is expected: the update has not failed, and the time for one start has not passed.
+func (r Record) Restarts(now time.Time) bool {
+	mayBeDown := r.Phase == Switching || r.Phase == Verifying
+	return mayBeDown && r.Failure == Status{} && now.Before(r.Since.Add(r.timeout()))
+}
+
 // Progress returns how far the update has come, for the operations that may have to wait for it.
 func (r Record) Progress(now time.Time) operation.Progress {
 	progress := operation.Progress{Stage: operation.Running}
