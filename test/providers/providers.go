@@ -1,4 +1,4 @@
-// Package providers returns the Deployments of Cluster API and of the K3s providers, from their real manifests.
+// Package providers returns the objects of Cluster API and of the K3s providers, from their real manifests.
 package providers
 
 import (
@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 	appsv1 "k8s.io/api/apps/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
 	"github.com/capk3s/capk3s/hack/release"
@@ -26,17 +27,22 @@ var ownComponents = sync.OnceValues(func() (release.Files, error) {
 // clusterctl's variables.
 func Deployment(t testing.TB, provider string) *appsv1.Deployment {
 	t.Helper()
+	deployment := &appsv1.Deployment{}
+	Object(t, provider, "Deployment", deployment)
+	return deployment
+}
+
+// Object decodes a provider's first object of a kind.
+func Object(t testing.TB, provider, kind string, object client.Object) {
+	t.Helper()
 	for document := range bytes.SplitSeq(components(t, provider), []byte("\n---\n")) {
-		if !bytes.Contains(document, []byte("\nkind: Deployment\n")) {
-			continue
+		if bytes.Contains(document, []byte("\nkind: "+kind+"\n")) {
+			require.NoError(t, yaml.Unmarshal(document, object))
+			require.Equal(t, provider, object.GetLabels()[clusterv1.ProviderNameLabel])
+			return
 		}
-		deployment := &appsv1.Deployment{}
-		require.NoError(t, yaml.Unmarshal(document, deployment))
-		require.Equal(t, provider, deployment.Labels[clusterv1.ProviderNameLabel])
-		return deployment
 	}
-	require.FailNow(t, "the components have no Deployment", provider)
-	return nil
+	require.FailNowf(t, "missing object", "the components of %s have no %s", provider, kind)
 }
 
 func components(t testing.TB, provider string) []byte {

@@ -7,6 +7,7 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -36,6 +37,9 @@ type restoreResult struct {
 
 	// Message is the most recent progress message for the restore.
 	Message string `json:"message"`
+
+	// ProviderProblem says why the status may be outdated. Result is then not "Restored".
+	ProviderProblem string `json:"providerProblem,omitempty"`
 }
 
 // restoreTracker follows the progress of one requested restore.
@@ -45,6 +49,9 @@ type restoreTracker struct {
 
 	result   restoreResult
 	restored bool
+
+	// printed is the last message that was printed.
+	printed string
 }
 
 // newRestoreTracker returns a tracker for the restore that is currently requested in the control plane's spec.restore.
@@ -60,14 +67,19 @@ func newRestoreTracker(s *target.Scope) *restoreTracker {
 }
 
 // followRestores prints each change in the progress of the restores, until all restores have ended.
-func followRestores(ctx context.Context, out io.Writer, restores []*restoreTracker) error {
+func followRestores(ctx context.Context, out io.Writer, providers *target.ProviderWatch, restores []*restoreTracker) error {
 	left := slices.Clone(restores)
 	err := wait.PollUntilContextCancel(ctx, cli.PollInterval, false, func(ctx context.Context) (bool, error) {
 		before := len(left)
-		left = slices.DeleteFunc(left, func(r *restoreTracker) bool {
-			last := r.result.Message
+		for _, r := range left {
 			r.poll(ctx)
-			if r.result.Message != last {
+		}
+		read := time.Now()
+		left = slices.DeleteFunc(left, func(r *restoreTracker) bool {
+			r.checkProviders(ctx, providers, read)
+			providers.Warn(out, r.result.ProviderProblem)
+			if r.result.Message != r.printed {
+				r.printed = r.result.Message
 				fmt.Fprintf(out, "%s: %s\n", client.ObjectKeyFromObject(r.Cluster), output.OneLine(r.result.Message))
 				if retry := r.retryCommand(); retry != "" && !r.restored {
 					fmt.Fprintln(out, "  To retry the restore with the required fields set, run:", retry)
@@ -105,6 +117,18 @@ func (r *restoreTracker) poll(ctx context.Context) {
 		result.Message, result.Result, r.restored = c.Message, c.Reason, c.Status == metav1.ConditionTrue
 	case result.Message == "":
 		result.Message = r.Client.WaitingForOperator()
+	}
+}
+
+// checkProviders withholds a success that was read at the given time until the providers have confirmed it.
+func (r *restoreTracker) checkProviders(ctx context.Context, providers *target.ProviderWatch, read time.Time) {
+	if !r.restored {
+		r.result.ProviderProblem = providers.Problem(ctx, r.Cluster)
+		return
+	}
+	r.result.ProviderProblem = providers.ConfirmSince(ctx, read, r.Cluster)
+	if r.result.ProviderProblem != "" {
+		r.result.Message, r.result.Result, r.restored = target.WaitingForProviders, controlplanev1.RestoringReason, false
 	}
 }
 

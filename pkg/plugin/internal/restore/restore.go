@@ -56,6 +56,9 @@ in parallel.
 The command prints the progress. Interrupting it does not stop the restore; run it again to keep following the progress. The
 exit code is 0 if the data was restored, and 1 if the restore was refused or superseded.
 
+While Cluster API or a K3s provider is not running, or has just started, the status may be outdated. The command then prints
+a warning (in JSON: "providerProblem"), and keeps waiting.
+
 With -o json, the command prints one document per cluster when it ends. The key "result" is Restored, RestoreRefused,
 Superseded (the request was changed or the control plane was deleted) or Restoring (the command was interrupted).
 
@@ -100,7 +103,9 @@ func restoreSnapshots(ctx context.Context, c *cli.Env, cmd *cobra.Command, f *re
 	var restores []*restoreTracker
 	var wanted []*target.Scope
 	prompt := !f.yes
+	providers := scopes[0].Client.WatchProviders()
 	for _, s := range scopes {
+		providers.Warn(cmd.ErrOrStderr(), providers.Problem(ctx, s.Cluster))
 		if target.IsHosted(s.Cluster) {
 			failed = errors.Join(failed, target.NotApplicable(s.Cluster, hostedRestore))
 			continue
@@ -153,7 +158,7 @@ func restoreSnapshots(ctx context.Context, c *cli.Env, cmd *cobra.Command, f *re
 			failed = errors.Join(failed, c.Print(&requested.result))
 		}
 	}
-	err := followRestores(ctx, cmd.ErrOrStderr(), restores)
+	err := followRestores(ctx, cmd.ErrOrStderr(), providers, restores)
 	// Print the JSON output only after the restores have ended, so that each cluster gets a single document with its final
 	// result.
 	if c.Output == cli.JSON {
@@ -216,8 +221,10 @@ func findUnavailable(ctx context.Context, a target.Access, selector string, allN
 		return nil, err
 	}
 	var found []*target.Scope
+	var selected []*clusterv1.Cluster
 	for i := range clusters {
 		cluster := &clusters[i]
+		selected = append(selected, cluster)
 		if target.IsHosted(cluster) {
 			if hasLostControlPlane(cluster) {
 				found = append(found, &target.Scope{Client: m, Cluster: cluster})
@@ -238,6 +245,9 @@ func findUnavailable(ctx context.Context, a target.Access, selector string, allN
 		if err != nil || record != nil && (record.Served || record.Restore != nil) {
 			found = append(found, &target.Scope{Client: m, Cluster: cluster, ControlPlane: target.WithMachines{Object: &controlPlanes[at]}})
 		}
+	}
+	if problem := m.ProviderProblem(ctx, selected...); problem != "" && len(found) < len(selected) {
+		fmt.Fprintln(errOut, "Warning: a lost cluster may still appear to be available, and is then not restored.", problem)
 	}
 	if len(found) == 0 {
 		return nil, errors.New("nothing was restored: found no control plane that was initialized and is now unavailable. " +

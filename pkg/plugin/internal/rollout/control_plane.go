@@ -123,7 +123,7 @@ func (s serverGroup) readRollout(ctx context.Context) (*rolloutState, error) {
 	}
 	cp := s.Fields()
 	state := &rolloutState{
-		object: cp.Object, paused: s.WhyPaused(), version: *cp.Version, desired: ptr.Deref(cp.Replicas.Desired, 1),
+		cluster: s.Cluster, object: cp.Object, paused: s.WhyPaused(), version: *cp.Version, desired: ptr.Deref(cp.Replicas.Desired, 1),
 		after:    latest(cp.After.Time, s.Cluster.Spec.Topology.ControlPlane.Rollout.After.Time),
 		reported: cp.Replicas,
 

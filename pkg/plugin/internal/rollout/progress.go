@@ -34,6 +34,8 @@ type rolloutState struct {
 	observedGeneration int64
 	onDelete           bool
 
+	cluster *clusterv1.Cluster
+
 	// topology is the Cluster whose spec.topology manages the object. It is nil if the object is not managed by a topology.
 	topology *clusterv1.Cluster
 

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/util/wait"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
 
@@ -34,6 +35,12 @@ type rolloutProgress struct {
 	// check.
 	Message string   `json:"message,omitempty"`
 	Details []string `json:"details,omitempty"`
+
+	// ProviderProblem says why the status may be outdated. The rollout is then not complete.
+	ProviderProblem string `json:"providerProblem,omitempty"`
+
+	// clusters has the object's Cluster, unless the object is not linked to it yet.
+	clusters []*clusterv1.Cluster
 }
 
 // Text implements [cli.TextPrinter].
@@ -79,6 +86,8 @@ The command keeps waiting while:
   - the object or its Cluster is paused, or rollout.after is in the future;
   - the CAs are being rotated, or a snapshot is being restored;
   - a hosted control plane is unavailable, or ResourcesReady is false;
+  - Cluster API or a K3s provider is not running, or has just started, so
+    the status may be outdated (in JSON: "providerProblem");
   - the management cluster is unreachable after the first successful request.
 
 The exit code is 0 when the rollout is complete, and 1 after --timeout. It is also 1 as soon as the condition UpdatingInPlace
@@ -98,6 +107,7 @@ as in kubectl. To check for completion in that case, use -o json and read the "c
 			return err
 		}
 		w := &rolloutWatcher{client: m, now: c.Now, out: c.Out, errOut: cmd.ErrOrStderr(), references: references}
+		w.providers, w.confirms = m.WatchProviders(), watch
 		if c.Output == cli.JSON {
 			w.out = w.errOut
 		}
@@ -125,6 +135,11 @@ type rolloutWatcher struct {
 	now         func() time.Time
 	out, errOut io.Writer
 
+	providers *target.ProviderWatch
+
+	// confirms is true if a complete rollout counts only after the providers' next renewal of their Leases.
+	confirms bool
+
 	// progress[i] is the last known state of references[i].
 	references []target.Reference
 	progress   []*rolloutProgress
@@ -145,7 +160,27 @@ func (w *rolloutWatcher) start(ctx context.Context) error {
 		}
 		w.progress = append(w.progress, progress)
 	}
+	w.checkProviders(ctx, w.progress)
 	return nil
+}
+
+// checkProviders warns if states that were just read may be outdated, and marks them as incomplete. It skips nil elements.
+func (w *rolloutWatcher) checkProviders(ctx context.Context, states []*rolloutProgress) {
+	read := time.Now()
+	for _, p := range states {
+		switch {
+		case p == nil:
+			continue
+		case p.Complete && w.confirms:
+			p.ProviderProblem = w.providers.ConfirmSince(ctx, read, p.clusters...)
+		default:
+			p.ProviderProblem = w.providers.Problem(ctx, p.clusters...)
+		}
+		w.providers.Warn(w.errOut, p.ProviderProblem)
+		if p.Complete && p.ProviderProblem != "" {
+			p.Complete, p.Message = false, "the providers have not confirmed that it is complete"
+		}
+	}
 }
 
 // errBeingDeleted ends the wait for an object, because its rollout can never complete.
@@ -169,6 +204,7 @@ func (w *rolloutWatcher) read(ctx context.Context, r target.Reference) (*rollout
 	if !state.object.GetDeletionTimestamp().IsZero() {
 		return nil, fmt.Errorf("%s %s/%s %w", progress.Kind, progress.Namespace, progress.Name, errBeingDeleted)
 	}
+	progress.clusters = []*clusterv1.Cluster{state.cluster}
 	progress.Machines, progress.Message, progress.Stopped = state.count(), state.waitsFor(w.now()), state.stopped != ""
 	if progress.Complete = progress.Message == ""; !progress.Complete {
 		progress.Details = state.details()
@@ -209,27 +245,36 @@ func (w *rolloutWatcher) wait(ctx context.Context, timeout time.Duration) error 
 // is cancelled, an object is deleted or a rollout has stopped. All other errors are retried, including Forbidden, which an API
 // server can return while it starts.
 func (w *rolloutWatcher) poll(ctx context.Context) (bool, error) {
+	err := w.refresh(ctx)
+	deleted := apierrors.IsNotFound(err) && !apierrors.IsUnexpectedServerError(err)
+	switch {
+	case err == nil:
+		w.failing = false
+		return w.done()
+	case ctx.Err() != nil || errors.Is(err, errBeingDeleted) || deleted:
+		return false, err
+	case !w.failing:
+		fmt.Fprintln(w.errOut, "Warning: cannot read the rollout, retrying:", output.OneLine(err.Error()))
+	}
+	w.failing = true
+	return false, nil
+}
+
+// refresh updates the incomplete rollouts up to the first error. It reads all of them first, so that they share one wait for the providers.
+func (w *rolloutWatcher) refresh(ctx context.Context) (err error) {
+	states := make([]*rolloutProgress, len(w.references))
 	for i, r := range w.references {
-		if w.progress[i].Complete {
-			continue
-		}
-		progress, err := w.read(ctx, r)
-		deleted := apierrors.IsNotFound(err) && !apierrors.IsUnexpectedServerError(err)
-		switch {
-		case err == nil:
-			w.update(i, progress)
-		case ctx.Err() != nil || errors.Is(err, errBeingDeleted) || deleted:
-			return false, err
-		default:
-			if !w.failing {
-				fmt.Fprintln(w.errOut, "Warning: cannot read the rollout, retrying:", output.OneLine(err.Error()))
-			}
-			w.failing = true
-			return false, nil
+		if err == nil && !w.progress[i].Complete {
+			states[i], err = w.read(ctx, r)
 		}
 	}
-	w.failing = false
-	return w.done()
+	w.checkProviders(ctx, states)
+	for i, progress := range states {
+		if progress != nil {
+			w.update(i, progress)
+		}
+	}
+	return err
 }
 
 // update stores the new progress of rollout i and prints what changed. If the preceding output was about a different rollout, it
@@ -260,6 +305,11 @@ func (w *rolloutWatcher) pending() string {
 	state := &strings.Builder{}
 	if w.failing {
 		state.WriteString("The management cluster cannot be read, so this is the last known state.\n")
+	}
+	for _, progress := range w.progress {
+		if problem := progress.ProviderProblem; !strings.Contains(state.String(), problem) {
+			fmt.Fprintln(state, problem)
+		}
 	}
 	for _, progress := range w.progress {
 		if !progress.Complete {

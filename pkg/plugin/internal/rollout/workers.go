@@ -188,7 +188,7 @@ func (g *workerGroup) readRollout(ctx context.Context) (*rolloutState, error) {
 		return labelled && owner != d.Name
 	}
 	state := &rolloutState{
-		object: d, paused: g.whyPaused(), version: d.Spec.Template.Spec.Version, desired: ptr.Deref(d.Spec.Replicas, 1),
+		cluster: g.cluster, object: d, paused: g.whyPaused(), version: d.Spec.Template.Spec.Version, desired: ptr.Deref(d.Spec.Replicas, 1),
 		after: latest(d.Spec.Rollout.After.Time, g.topologyAfter()), observedGeneration: d.Status.ObservedGeneration,
 		reported: target.Replicas{Current: d.Status.Replicas, UpToDate: d.Status.UpToDateReplicas, Available: d.Status.AvailableReplicas},
 		onDelete: d.Spec.Rollout.Strategy.Type == clusterv1.OnDeleteMachineDeploymentStrategyType,

@@ -46,7 +46,10 @@ type status struct {
 	// RolloutStopped says why an in-place rollout needs the user's attention. It is omitted otherwise.
 	RolloutStopped string `json:"rolloutStopped,omitempty"`
 
-	// Warnings lists the risks that no condition reports. It is omitted if there are none.
+	// ProviderProblem says why the status may be outdated. It is omitted if the providers are running, or cannot be checked.
+	ProviderProblem string `json:"providerProblem,omitempty"`
+
+	// Warnings lists the risks that no condition reports, beginning with ProviderProblem. It is omitted if there are none.
 	Warnings []string `json:"warnings,omitempty"`
 
 	// Token is the control plane's status.token: the creation time of the join tokens, and their running or most recent rotation.
@@ -100,11 +103,15 @@ func Command(c *cli.Env) *cobra.Command {
 and the conditions of the control plane. For each Secret, the command prints the controlling owner and the expiry date, but
 never the data.
 
+If Cluster API or a K3s provider is not running, the servers' health and the conditions may be outdated. The first line is
+then a warning with the cause (in JSON: "providerProblem"), and the exit code is still 0.
+
 The leader, size, quota and alarms of etcd are read from its members (in JSON: "etcd.database"). That needs the CA Secrets and a
 route to the control plane endpoint. Without them, the command prints the cause and still shows everything else.
 
 If an in-place rollout has stopped, the reason is printed above the tables (in JSON: "rolloutStopped"). So is a warning
-if the cluster manages itself and does not encrypt Secrets, because its snapshots then contain its keys (in JSON: "warnings").
+if the cluster manages itself and does not encrypt Secrets, because its snapshots then contain its keys, or if the providers
+need cert-manager and it is missing (in JSON: "warnings").
 
 For a hosted control plane, the command shows the datastore and the Pods instead of Machines and etcd (in JSON: "hosted"). It
 also reports lost data, and a control plane that the operator does not reconcile.
@@ -127,6 +134,7 @@ func readStatus(ctx context.Context, s *target.Scope, now time.Time) (*status, e
 		Paused: annotations.IsPaused(s.Cluster, cp.Object), Deleting: !cp.Meta.DeletionTimestamp.IsZero(),
 		Replicas: cp.Replicas, Secrets: secrets, Custody: secrets, Conditions: append([]metav1.Condition{}, cp.Object.GetConditions()...),
 		RolloutStopped: target.DescribeCondition(s.StoppedRollout()), now: now,
+		ProviderProblem: s.Client.ProviderProblem(ctx, s.Cluster),
 	}
 	machines, pods, err := s.Servers(ctx)
 	if err != nil {
@@ -139,6 +147,12 @@ func readStatus(ctx context.Context, s *target.Scope, now time.Time) (*status, e
 	}
 	if cp.RotateTokensAfter.After(now) {
 		result.RotateTokensAfter = cp.RotateTokensAfter
+	}
+	if result.ProviderProblem != "" {
+		result.Warnings = append(result.Warnings, result.ProviderProblem)
+	}
+	if lacksCertManager(ctx, s.Client) {
+		result.Warnings = append(result.Warnings, certManagerWarning)
 	}
 	if !encryption.Enabled(s.ControlPlane.ServerSpec()) && s.ManagesItself(ctx) {
 		result.Warnings = append(result.Warnings, unencryptedWarning)

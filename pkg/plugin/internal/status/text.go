@@ -19,6 +19,11 @@ import (
 
 // Text implements [cli.TextPrinter].
 func (s *status) Text(w io.Writer) error {
+	warnings := s.Warnings
+	if s.ProviderProblem != "" {
+		fmt.Fprintf(w, "Warning: %s\n\n", s.ProviderProblem)
+		warnings = warnings[1:]
+	}
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	seen := output.SeenMessages{}
 	fmt.Fprintf(t, "Cluster:\t%s/%s\n", s.Namespace, s.Cluster)
@@ -41,7 +46,7 @@ func (s *status) Text(w io.Writer) error {
 	if s.RolloutStopped != "" {
 		fmt.Fprintf(t, "Rollout stopped:\t%s\n", s.RolloutStopped)
 	}
-	for _, warning := range s.Warnings {
+	for _, warning := range warnings {
 		fmt.Fprintf(t, "Warning:\t%s\n", warning)
 	}
 	// Until the control plane is initialized, several conditions carry the same message. Print that message once, above the

@@ -3,6 +3,7 @@ package target
 import (
 	"context"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 	"sync"
@@ -27,6 +28,9 @@ const (
 	readingTimeout = 10 * time.Second
 
 	mayBeOutdated = "The status may be outdated, because "
+
+	// WaitingForProviders is the progress message of a success that [ProviderWatch.Confirm] has not confirmed.
+	WaitingForProviders = "Waiting for the providers to confirm the result"
 )
 
 // ProviderProblem returns a message if Cluster API or a K3s provider is not running, does not renew its Lease, or has only just
@@ -54,11 +58,14 @@ type ProviderWatch struct {
 
 	// permitted is true once a Lease was read. Forbidden is then retried, because an API server can return it while it starts.
 	permitted bool
+
+	// warned has the local time at which each problem was last passed to Warn.
+	warned map[string]time.Time
 }
 
 // WatchProviders returns a watch for one command. It sends no request.
 func (m *Management) WatchProviders() *ProviderWatch {
-	return &ProviderWatch{client: m, leases: map[client.ObjectKey]leaseReading{}}
+	return &ProviderWatch{client: m, leases: map[client.ObjectKey]leaseReading{}, warned: map[string]time.Time{}}
 }
 
 // Problem is like [Management.ProviderProblem], but reuses a reading for a few seconds. Use it to explain a wait, and
@@ -92,6 +99,17 @@ func (w *ProviderWatch) ConfirmSince(ctx context.Context, read time.Time, cluste
 			lifetime = renewalPollInterval
 		}
 	}
+}
+
+// Warn prints a problem, unless it is empty or was also passed within the last minute. A wait can therefore call it for each cluster in
+// each poll.
+func (w *ProviderWatch) Warn(out io.Writer, problem string) {
+	w.mutex.Lock()
+	defer w.mutex.Unlock()
+	if problem != "" && time.Since(w.warned[problem]) > time.Minute {
+		fmt.Fprintln(out, "Warning:", problem)
+	}
+	w.warned[problem] = time.Now()
 }
 
 // check reads the providers unless the last reading is younger than lifetime. renewed is true if each Lease was renewed after since.

@@ -44,6 +44,9 @@ The command prints the progress. Interrupting it does not stop the rotation. If 
 the command follows it instead of requesting a second rotation. If the operator refuses the rotation, the command withdraws
 the request, so that no server restarts later.
 
+While Cluster API or a K3s provider is not running, or has just started, the status may be outdated. The command then prints
+a warning (in JSON: "providerProblem"), and keeps waiting.
+
 The exit code is 0 if the tokens were rotated. It is 1 if the rotation was refused, canceled or superseded, and after
 --timeout. It is 2 if the rotation could not be requested, or if you interrupt the command. With --dry-run, it is 1 if the
 command finds an obstacle.
@@ -53,10 +56,13 @@ request was changed or the control plane was deleted) or Rotating (the command d
 
 The command does not apply to a hosted control plane, whose tokens cannot be rotated.`,
 		cli.UnlessHosted(hostedRotation, func(ctx context.Context, s *target.Scope) error {
+			providers := s.Client.WatchProviders()
+			problem := providers.Problem(ctx, s.Cluster)
+			providers.Warn(cmd.ErrOrStderr(), problem)
 			if f.dryRun {
-				return previewRotation(ctx, c, s)
+				return previewRotation(ctx, c, s, problem)
 			}
-			return runRotation(ctx, c, cmd, f, s)
+			return runRotation(ctx, c, cmd, f, s, providers)
 		}))
 	cmd.Example = `  # Show the steps, the servers that would restart, and any obstacles
   clusterctl k3s token rotate my-cluster --dry-run
@@ -79,11 +85,12 @@ The command does not apply to a hosted control plane, whose tokens cannot be rot
 	return cmd
 }
 
-func previewRotation(ctx context.Context, c *cli.Env, s *target.Scope) error {
+func previewRotation(ctx context.Context, c *cli.Env, s *target.Scope, providerProblem string) error {
 	plan, err := planRotation(ctx, s)
 	if err != nil {
 		return err
 	}
+	plan.ProviderProblem = providerProblem
 	// Only a dry run checks the feature gate and the servers. A real request gets the operator's own answer, which is more reliable.
 	if !plan.InProgress {
 		checkRotationGate(ctx, s, plan)
@@ -99,7 +106,7 @@ func previewRotation(ctx context.Context, c *cli.Env, s *target.Scope) error {
 }
 
 // runRotation requests a rotation unless one is in progress, and then follows it.
-func runRotation(ctx context.Context, c *cli.Env, cmd *cobra.Command, f *rotateFlags, s *target.Scope) error {
+func runRotation(ctx context.Context, c *cli.Env, cmd *cobra.Command, f *rotateFlags, s *target.Scope, providers *target.ProviderWatch) error {
 	plan, err := planRotation(ctx, s)
 	if err := cmp.Or(err, plan.obstacleError()); err != nil {
 		return err
@@ -124,7 +131,7 @@ func runRotation(ctx context.Context, c *cli.Env, cmd *cobra.Command, f *rotateF
 			return err
 		}
 	}
-	err = tracker.follow(ctx, cmd.ErrOrStderr(), f)
+	err = tracker.follow(ctx, cmd.ErrOrStderr(), providers, f)
 	if tracker.result.Result == string(controlplanev1.TokenRotationRefused) {
 		err = tracker.withdraw(ctx)
 	}

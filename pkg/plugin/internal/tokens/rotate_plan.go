@@ -40,6 +40,9 @@ type rotationPlan struct {
 	Obstacles []string `json:"obstacles"`
 	Delays    []string `json:"delays"`
 	Warnings  []string `json:"warnings"`
+
+	// ProviderProblem says why the status, from which the delays are read, may be outdated.
+	ProviderProblem string `json:"providerProblem,omitempty"`
 }
 
 type restartedServer struct {

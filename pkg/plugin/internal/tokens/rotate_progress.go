@@ -44,6 +44,9 @@ type rotationResult struct {
 
 	// Advice tells the user what to do next.
 	Advice string `json:"advice,omitempty"`
+
+	// ProviderProblem says why the status may be outdated. Result is then not Completed.
+	ProviderProblem string `json:"providerProblem,omitempty"`
 }
 
 // Text implements [cli.TextPrinter].
@@ -124,7 +127,7 @@ func (t *rotationTracker) printRequest(w io.Writer) error {
 }
 
 // follow prints the progress until the rotation ends. It returns an error if the command is interrupted or times out first.
-func (t *rotationTracker) follow(ctx context.Context, out io.Writer, f *rotateFlags) error {
+func (t *rotationTracker) follow(ctx context.Context, out io.Writer, providers *target.ProviderWatch, f *rotateFlags) error {
 	limited := ctx
 	if f.timeout > 0 {
 		var cancel context.CancelFunc
@@ -132,10 +135,15 @@ func (t *rotationTracker) follow(ctx context.Context, out io.Writer, f *rotateFl
 		defer cancel()
 	}
 	err := wait.PollUntilContextCancel(limited, cli.PollInterval, !t.requested, func(ctx context.Context) (bool, error) {
-		if t.poll(ctx); ctx.Err() == nil {
+		t.poll(ctx)
+		accepted := !f.wait && target.IsRunning(t.result.Phase)
+		t.checkProviders(ctx, providers, accepted)
+		if ctx.Err() == nil {
+			providers.Warn(out, t.result.ProviderProblem)
 			t.printProgress(out)
 		}
-		return t.result.Result != rotationUnfinished || !f.wait && target.IsRunning(t.result.Phase), nil
+		detaches := accepted && t.result.ProviderProblem == ""
+		return t.result.Result != rotationUnfinished || detaches, nil
 	})
 	if t.result.Result != rotationUnfinished {
 		return nil
@@ -147,8 +155,22 @@ func (t *rotationTracker) follow(ctx context.Context, out io.Writer, f *rotateFl
 	case ctx.Err() != nil:
 		return errors.New("interrupted: the token rotation was not canceled")
 	}
-	state := strings.TrimSpace(cmp.Or(string(t.result.Phase), "Not started") + ". " + output.OneLine(t.result.Message))
+	state := strings.TrimSpace(t.result.ProviderProblem + "\n" + cmp.Or(string(t.result.Phase), "Not started") + ". " + output.OneLine(t.result.Message))
 	return &cli.TimeoutError{Timeout: f.timeout, Awaited: "token rotation", State: state}
+}
+
+// checkProviders withholds the result Completed until the providers have confirmed it. accepted is true if a running rotation also
+// counts as a success.
+func (t *rotationTracker) checkProviders(ctx context.Context, providers *target.ProviderWatch, accepted bool) {
+	completed := t.result.Result == string(controlplanev1.TokenRotationCompleted)
+	if !completed && !accepted {
+		t.result.ProviderProblem = providers.Problem(ctx, t.Cluster)
+		return
+	}
+	t.result.ProviderProblem = providers.Confirm(ctx, t.Cluster)
+	if completed && t.result.ProviderProblem != "" {
+		t.result.Result, t.result.Message, t.result.Advice = rotationUnfinished, target.WaitingForProviders, ""
+	}
 }
 
 func (t *rotationTracker) unfinishedAdvice() string {

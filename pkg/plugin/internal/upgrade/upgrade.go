@@ -61,6 +61,9 @@ type clusterUpgrade struct {
 	// Advice tells the user what to do next. It is set after the upgrade of a cluster that manages itself.
 	Advice string `json:"advice,omitempty"`
 
+	// ProviderProblem says why the cluster's status may be outdated. The cluster is then not UpToDate.
+	ProviderProblem string `json:"providerProblem,omitempty"`
+
 	// backupCommand creates a new backup of a cluster that manages itself. It is empty for other clusters.
 	backupCommand string
 }
@@ -121,6 +124,9 @@ A cluster on existing hosts is refused if the upgrade requires a free host, and 
 The Pods of a hosted control plane are replaced one at a time. With a single server, the Kubernetes API is unavailable in the
 meantime. A hosted cluster is refused if it is scaled to zero, if its condition ResourcesReady is false, or if you cannot
 read its control plane.
+
+While Cluster API or a K3s provider is not running, or has just started, the status may be outdated. The command then prints
+a warning (in JSON: "providerProblem"), changes no version, reports no cluster as UpToDate, and waits until --timeout.
 
 You can interrupt the command at any time: rollouts that have started continue, and the same command resumes the upgrade.
 
@@ -210,6 +216,8 @@ func runUpgrade(ctx context.Context, c *cli.Env, progress io.Writer, o upgradeOp
 	for i := range clusters {
 		result.Clusters = append(result.Clusters, planClusterUpgrade(ctx, m, client.ObjectKeyFromObject(&clusters[i]), o.version))
 	}
+	providers := m.WatchProviders()
+	checkProviders(ctx, providers, result, clusters, o.dryRun, progress)
 	if !o.dryRun {
 		// The result repeats the warnings, but only when it is too late to interrupt the command.
 		for _, cluster := range result.Clusters {
@@ -217,7 +225,7 @@ func runUpgrade(ctx context.Context, c *cli.Env, progress io.Writer, o upgradeOp
 				fmt.Fprintf(progress, "Warning: %s/%s: %s.\n", cluster.Namespace, cluster.Cluster, output.OneLine(warning))
 			}
 		}
-		upgradeFleet(ctx, m, result, o, progress)
+		upgradeFleet(ctx, m, providers, result, o, progress)
 	}
 	if err := c.Print(result); err != nil {
 		return err
@@ -234,8 +242,25 @@ func runUpgrade(ctx context.Context, c *cli.Env, progress io.Writer, o upgradeOp
 	return nil
 }
 
+// checkProviders warns if the plans that were just made may rest on an outdated status. A cluster that appears to be up to date then
+// counts as upgrading, so that the command waits for it. clusters has the order of fleet.Clusters.
+func checkProviders(ctx context.Context, providers *target.ProviderWatch, fleet *fleetUpgrade, clusters []clusterv1.Cluster, dryRun bool, progress io.Writer) {
+	read := time.Now()
+	for i, c := range fleet.Clusters {
+		if c.State == upgradeDone && !dryRun {
+			c.ProviderProblem = providers.ConfirmSince(ctx, read, &clusters[i])
+		} else {
+			c.ProviderProblem = providers.Problem(ctx, &clusters[i])
+		}
+		providers.Warn(progress, c.ProviderProblem)
+		if c.State == upgradeDone && c.ProviderProblem != "" {
+			c.State, c.Message = upgradeRunning, target.WaitingForProviders
+		}
+	}
+}
+
 // upgradeFleet upgrades the clusters until --stop-after of them have failed, and records each cluster's state in fleet.
-func upgradeFleet(ctx context.Context, m *target.Management, fleet *fleetUpgrade, o upgradeOptions, progress io.Writer) {
+func upgradeFleet(ctx context.Context, m *target.Management, providers *target.ProviderWatch, fleet *fleetUpgrade, o upgradeOptions, progress io.Writer) {
 	var mutex sync.Mutex
 	failures := 0
 	for _, c := range fleet.Clusters {
@@ -267,7 +292,7 @@ func upgradeFleet(ctx context.Context, m *target.Management, fleet *fleetUpgrade
 			}
 			wave.Go(func() error {
 				if !stopped() {
-					upgradeCluster(ctx, m, c, o, report)
+					upgradeCluster(ctx, m, providers, c, o, report)
 				}
 				return nil // Failures are recorded in the cluster's state.
 			})
