@@ -40,7 +40,15 @@ func render(template []byte, given map[string]string) (*manifest.Set, error) {
 	if err != nil {
 		return nil, err
 	}
-	return manifest.Read([]string{input.Stdin}, false, bytes.NewReader(rendered))
+	set, err := manifest.Read([]string{input.Stdin}, false, bytes.NewReader(rendered))
+	if err != nil {
+		return nil, err
+	}
+	// The user has no file to which a position could refer.
+	for i := range set.Objects {
+		set.Objects[i].Source = manifest.Position{}
+	}
+	return set, nil
 }
 
 func decodeSet(set *manifest.Set) (o objects, _ error) {

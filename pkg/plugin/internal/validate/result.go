@@ -49,6 +49,9 @@ func (f finding) String() string {
 	if f.Kind != "" {
 		parts = []string{fmt.Sprintf("%s:%d", f.File, f.Line), string(f.Severity), f.Kind + " " + path.Join(f.Namespace, f.Name)}
 	}
+	if f.File == "" {
+		parts = parts[1:] // The object comes from a built-in template.
+	}
 	if !strings.HasPrefix(f.Message, f.Field) {
 		parts = append(parts, f.Field)
 	}
