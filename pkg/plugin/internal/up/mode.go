@@ -145,7 +145,8 @@ func (r *run) use(b *blueprint) (err error) {
 	}
 	r.progress.say(r.name, "Continuing from %s", b.file)
 	ignoresVersion := r.version != "" && !recovers
-	if r.manifest != "" || ignoresVersion {
+	comparesWithCluster := r.mode == hostAddition || r.mode == backupOnly
+	if (r.manifest != "" || ignoresVersion) && !comparesWithCluster {
 		r.progress.say(r.name, "The cluster keeps its settings, because --filename and --version apply only to a new cluster")
 	}
 	if !r.namesHosts() && r.mode != backupOnly {

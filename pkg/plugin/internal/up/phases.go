@@ -35,6 +35,7 @@ func (r *run) phases() (description string, _ []phase) {
 		addHosts       = phase{"Add the new hosts", changes, r.addHosts}
 		awaitCluster   = phase{"Wait for all hosts to join", changes, r.awaitCluster}
 		checkAPI       = phase{"Check the API", checks, r.checkAPI}
+		compare        = phase{"Compare --version and --filename with the cluster", checks, r.reportDifferences}
 		enableWebhooks = phase{"Enable the admission webhooks", changes, r.enableWebhooks}
 		erasePrevious  = phase{"Erase the data that was set aside", erases, r.erasePreviousData}
 		backUp         = phase{"Write a backup and a copy of a snapshot", changes, r.finish}
@@ -72,10 +73,10 @@ func (r *run) phases() (description string, _ []phase) {
 			{"Check the endpoint", checks, r.checkEndpoint},
 			checkHosts,
 			{"Compare the hosts with the cluster", checks, r.checkConflicts},
-			prepareHosts, install, addHosts, awaitCluster, backUp,
+			compare, prepareHosts, install, addHosts, awaitCluster, backUp,
 		}
 	case backupOnly:
-		return "back up the cluster", []phase{checkAPI, backUpAtOnce}
+		return "back up the cluster", []phase{checkAPI, compare, backUpAtOnce}
 	case recoveryEnd:
 		return "end the recovery of the cluster", []phase{checkAPI, enableWebhooks, erasePrevious, backUpAtOnce}
 	case recovery:
