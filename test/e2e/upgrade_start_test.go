@@ -98,6 +98,10 @@ func (c *releasedCluster) sample(servers, workers int64) []*unstructured.Unstruc
 	}
 	objects := c.read(path)
 	for _, object := range objects {
+		// The releases' samples differ in their K3s version.
+		if object.GetKind() == "KThreesControlPlane" {
+			c.version, _, _ = unstructured.NestedString(object.Object, "spec", "version")
+		}
 		switch object.GetKind() {
 		case "Cluster":
 			// Releases before v0.6.1 ignore this range, so their clusters must not get it later.

@@ -53,7 +53,7 @@ func TestUpgradeFromRelease_KeepsAndScalesTheCluster(t *testing.T) {
 			c.requireUnchanged(before)
 
 			c.apply(c.sample(3, 2))
-			c.awaitSpec(clusterSpec{Servers: 3, Workers: 2, Version: version})
+			c.awaitSpec(clusterSpec{Servers: 3, Workers: 2, Version: c.version})
 			c.requireGrown(before.keepsakes)
 			c.requireInvariants(before.secrets)
 			if release.AtLeast("v0.6.1") {
@@ -163,7 +163,7 @@ func (c *releasedCluster) awaitReconcileOf(controller string, pod *environment.P
 func (c *releasedCluster) requireUnchanged(before stored) {
 	c.t.Helper()
 	c.awaitAtRest(1, 1)
-	c.awaitSpec(clusterSpec{Servers: 1, Workers: 1, Version: version})
+	c.awaitSpec(clusterSpec{Servers: 1, Workers: 1, Version: c.version})
 	c.awaitOwned(before.keepsakes)
 	after := c.record()
 	assert.Equal(c.t, before.machines, after.machines)
@@ -203,7 +203,7 @@ func (c *releasedCluster) requirePluginStatus(servers int) {
 			Etcd     struct{ HealthyMembers int }
 		}
 		require.NoError(c.t, json.Unmarshal([]byte(c.plugin("status", "--output=json")), &status))
-		if status.Version != version || status.Replicas.Ready != servers || status.Replicas.UpToDate != servers || status.Etcd.HealthyMembers != servers {
+		if status.Version != c.version || status.Replicas.Ready != servers || status.Replicas.UpToDate != servers || status.Etcd.HealthyMembers != servers {
 			return fmt.Errorf("the status is %+v", status)
 		}
 		return nil
