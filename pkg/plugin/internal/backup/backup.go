@@ -119,7 +119,7 @@ objects. To restore a larger backup, run:
 }
 
 // backUp writes the backup of a cluster into a new file.
-func backUp(ctx context.Context, s *target.Scope, file string, key *backupKey) (*backup, error) {
+func backUp(ctx context.Context, s *target.Scope, file string, key *backupKey, fallbacks ...unstructured.Unstructured) (*backup, error) {
 	if file == "-" {
 		return nil, errors.New("nothing was backed up: a backup cannot be written to standard output. Set --file to a file name")
 	}
@@ -147,6 +147,11 @@ func backUp(ctx context.Context, s *target.Scope, file string, key *backupKey) (
 	}
 	if err := checkBackupComplete(ctx, s, objects); err != nil {
 		return nil, err
+	}
+	for _, fallback := range fallbacks {
+		if !slices.ContainsFunc(objects, func(o unstructured.Unstructured) bool { return nameOf(&o) == nameOf(&fallback) }) {
+			objects = slices.Insert(objects, 0, fallback)
+		}
 	}
 	encrypted, err := key.encrypt(ctx, objects)
 	if err != nil {

@@ -79,11 +79,14 @@ func (v *Vault) Write(ctx context.Context, file string, objects []unstructured.U
 	return nil
 }
 
-// BackUp creates a backup of a cluster, as the command "backup" does, and returns its objects.
-func (v *Vault) BackUp(ctx context.Context, s *target.Scope, file string) (objects []unstructured.Unstructured, warnings []string, _ error) {
+// BackUp creates a backup of a cluster, as the command "backup" does, and returns its objects. It adds each of the Secrets in fallbacks
+// that the cluster lacks.
+func (v *Vault) BackUp(
+	ctx context.Context, s *target.Scope, file string, fallbacks ...unstructured.Unstructured,
+) (objects []unstructured.Unstructured, warnings []string, _ error) {
 	key := v.key
 	key.identity = "" // It would cause a warning that it is unused.
-	result, err := backUp(ctx, s, file, &key)
+	result, err := backUp(ctx, s, file, &key, fallbacks...)
 	if err != nil {
 		return nil, nil, err
 	}

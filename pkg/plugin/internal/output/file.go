@@ -21,6 +21,26 @@ func CreateFileWith(name string, write func(*os.File) error) error {
 	if _, err := os.Lstat(name); err == nil {
 		return &fs.PathError{Op: "create", Path: name, Err: fs.ErrExist}
 	}
+	return writeAside(name, write, func(from, to string) error {
+		// Unlike a rename, a link never replaces a file. Some file systems have no links.
+		err := os.Link(from, to)
+		if err != nil && !errors.Is(err, fs.ErrExist) {
+			return os.Rename(from, to)
+		}
+		return err
+	})
+}
+
+// ReplaceFile is like [CreateFile], but replaces an existing file. After an interruption, the file has the previous or the new content.
+func ReplaceFile(name string, content []byte) error {
+	return writeAside(name, func(file *os.File) error {
+		_, err := file.Write(content)
+		return err
+	}, os.Rename)
+}
+
+// writeAside writes a temporary file, and calls publish to give it its name.
+func writeAside(name string, write func(*os.File) error, publish func(from, to string) error) error {
 	file, err := os.CreateTemp(filepath.Dir(name), ".incomplete-")
 	if err != nil {
 		return err
@@ -29,11 +49,7 @@ func CreateFileWith(name string, write func(*os.File) error) error {
 	if err := errors.Join(write(file), file.Sync(), file.Close()); err != nil {
 		return err
 	}
-	// Unlike a rename, a link never replaces a file. Some file systems have no links.
-	if err = os.Link(file.Name(), name); err != nil && !errors.Is(err, fs.ErrExist) {
-		err = os.Rename(file.Name(), name)
-	}
-	if err != nil {
+	if err := publish(file.Name(), name); err != nil {
 		return err
 	}
 	if directory, err := os.Open(filepath.Dir(name)); err == nil {

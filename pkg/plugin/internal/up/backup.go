@@ -73,44 +73,41 @@ func (l *liveCluster) isRecorded() bool {
 // backUpAtOnce does not wait for the cluster, so that it can run from cron.
 func (r *run) backUpAtOnce(ctx context.Context) error {
 	r.progress.say(r.name, "Writing a backup")
-	written, live, err := r.writeBackup(ctx)
-	if err != nil {
+	if err := r.writeBackup(ctx); err != nil {
 		return err
 	}
-	r.warnOfRepairs(ctx, written, live)
-	r.outcome = r.addSnapshot(ctx, written, live)
+	r.warnOfRepairs(ctx, r.written, r.live)
+	r.warnOfKeyReplacement(ctx)
+	r.outcome = r.addSnapshot(ctx, r.written, r.live)
 	return ctx.Err()
 }
 
 // finish writes the backup of the complete cluster, which ends an unfinished creation or recovery.
 func (r *run) finish(ctx context.Context) error {
-	var written *blueprint
-	var live *liveCluster
-	err := r.await(ctx, "Writing a backup", func() (err error) {
-		written, live, err = r.writeBackup(ctx)
-		return err
-	})
-	if err != nil {
+	if err := r.await(ctx, "Writing a backup", func() error { return r.writeBackup(ctx) }); err != nil {
 		return err
 	}
-	done := r.addSnapshot(ctx, written, live)
+	r.warnOfKeyReplacement(ctx)
+	done := r.addSnapshot(ctx, r.written, r.live)
 	done.ready = true
 	r.outcome = done
 	return nil
 }
 
-func (r *run) writeBackup(ctx context.Context) (*blueprint, *liveCluster, error) {
+func (r *run) writeBackup(ctx context.Context) error {
 	live, err := readCluster(ctx, r.client, r.name)
 	if err != nil {
-		return nil, nil, err
+		return err
 	}
 	file, err := r.nextBackup()
 	if err != nil {
-		return nil, nil, err
+		return err
 	}
-	objects, warnings, err := r.vault.BackUp(ctx, live.Scope, file)
+	// The user deletes this Secret to request a new key. The hosts accept the previous one until then.
+	keySecret := r.blueprint.find("Secret", r.blueprint.keySecretName())
+	objects, warnings, err := r.vault.BackUp(ctx, live.Scope, file, *keySecret)
 	if err != nil {
-		return nil, nil, err
+		return err
 	}
 	for _, warning := range warnings {
 		r.progress.warn("%s", warning)
@@ -118,12 +115,13 @@ func (r *run) writeBackup(ctx context.Context) (*blueprint, *liveCluster, error)
 	written, err := r.blueprintOf(file, objects)
 	if err != nil {
 		// Every later command would fail on that file.
-		return nil, nil, errors.Join(err, os.Remove(file))
+		return errors.Join(err, os.Remove(file))
 	}
 	if spec := written.serverSpec(); !encryption.Enabled(spec) && !k3s.UsesDatastore(spec) {
 		r.progress.warn("the cluster does not encrypt its Secrets. %s To change that, see %s", snapshotsHaveKeys, encryptionProcedure)
 	}
-	return written, live, nil
+	r.written, r.live = written, live
+	return nil
 }
 
 // warnOfRepairs names the command for each problem that a backup leaves as it is.
@@ -180,7 +178,7 @@ func (l *liveCluster) serversByHealth() []*clusterv1.Machine {
 	for i := range l.machines.Items {
 		machine := &l.machines.Items[i]
 		switch {
-		case !metav1.HasLabel(machine.ObjectMeta, clusterv1.MachineControlPlaneLabel) || machine.Spec.ProviderID == "":
+		case !isServer(machine) || machine.Spec.ProviderID == "":
 		case conditions.IsTrue(machine, clusterv1.MachineReadyCondition):
 			ready = append(ready, machine)
 		default:

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"crypto/x509"
 	"errors"
 	"fmt"
 	"slices"
@@ -18,6 +19,7 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/pkg/certs"
+	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/token"
@@ -151,15 +153,50 @@ func (b *blueprint) machineWith(claim string) *infrav1.KThreesSSHMachine {
 	return nil
 }
 
+// ownHosts omits the hosts of other clusters in the namespace, which a backup has too.
+func (b *blueprint) ownHosts() []*infrav1.KThreesSSHHost {
+	return slices.DeleteFunc(slices.Clone(b.hosts), func(object *infrav1.KThreesSSHHost) bool { return !b.usesPool(object.Spec.Pool) })
+}
+
+func (b *blueprint) usesPool(pool string) bool {
+	isUsed := slices.ContainsFunc(b.sshMachines, func(machine *infrav1.KThreesSSHMachine) bool { return machine.Spec.Pool == pool })
+	return isUsed || pool == b.serverPool() || pool == b.workerPool
+}
+
+// isSameCluster reports whether two backups are of the same cluster.
+func (b *blueprint) isSameCluster(other *blueprint) bool {
+	if b.id() != "" && other.id() != "" {
+		return b.id() == other.id()
+	}
+	return b.hasServerCA(other.serverCA())
+}
+
+func (b *blueprint) serverCA() []byte {
+	return b.data(certs.ServerCA.SecretName(b.cluster.Name), corev1.TLSCertKey)
+}
+
+// hasServerCA reports whether a bundle has the cluster's server CA. Its root counts only if that was generated for this cluster.
+func (b *blueprint) hasServerCA(bundle []byte) bool {
+	if root := named(b.secrets, certs.Root.SecretName(b.cluster.Name)); root != nil && clustersecret.IsMarked(root) {
+		return b.sharesRoot(bundle)
+	}
+	own, other := parseBundle(b.serverCA()), parseBundle(bundle)
+	return len(own) > 0 && slices.ContainsFunc(other, own[0].Equal)
+}
+
 // sharesRoot reports whether a bundle has the root of the cluster's server CA, which a CA rotation keeps.
 func (b *blueprint) sharesRoot(bundle []byte) bool {
-	secret := named(b.secrets, certs.ServerCA.SecretName(b.cluster.Name))
-	if secret == nil {
-		return false
+	own, other := parseBundle(b.serverCA()), parseBundle(bundle)
+	return len(own) > 0 && slices.ContainsFunc(other, own[len(own)-1].Equal)
+}
+
+// parseBundle returns nil for an invalid bundle.
+func parseBundle(bundle []byte) []*x509.Certificate {
+	certificates, err := cert.ParseCertsPEM(bundle)
+	if err != nil {
+		return nil
 	}
-	own, ownErr := cert.ParseCertsPEM(secret.Data[corev1.TLSCertKey])
-	other, otherErr := cert.ParseCertsPEM(bundle)
-	return ownErr == nil && otherErr == nil && slices.ContainsFunc(other, own[len(own)-1].Equal)
+	return certificates
 }
 
 // data returns a value of a Secret, or nil.

@@ -132,6 +132,9 @@ func (r *run) hasPreviousData(h *host) bool {
 }
 
 func (r *run) eraseAttempt(ctx context.Context) error {
+	if err := r.reserve(ctx, r.hosts); err != nil {
+		return unchanged(err)
+	}
 	return onEach(r.hosts, func(h *host) error {
 		id := h.report.Claim
 		switch {
@@ -176,10 +179,36 @@ func (r *run) startPreviousCluster(ctx context.Context) error {
 	})
 }
 
+// revokeAttemptKeys revokes each SSH key that an attempt has generated. The next backup revokes it on hosts that are unreachable now.
+func (r *run) revokeAttemptKeys(ctx context.Context) error {
+	own, _, err := r.listBackups()
+	if err != nil {
+		return err
+	}
+	var keys []string
+	for _, b := range r.attempts {
+		if len(b.clusterKeys()) > 1 {
+			keys = append(keys, b.publicKey())
+		}
+	}
+	// An earlier recovery that was handed over has the same key.
+	if len(own) > len(r.attempts) {
+		if previous, err := r.readBackupWith(ctx, own[len(r.attempts)], io.Discard); err == nil {
+			keys = slices.DeleteFunc(keys, func(key string) bool { return key == previous.publicKey() })
+		}
+	}
+	// The record keeps its entries, so the next backup also removes the image from a host that only the recovery has used.
+	return onEach(r.hosts, func(h *host) error {
+		_, err := h.changeKeys(ctx, hostops.Revoke, keys...)
+		return err
+	})
+}
+
 // retireBackups renames the backup of each attempt, newest first, so that an interruption leaves the one that knows the previous claims.
 // They have the cluster's keys, so none is deleted.
 func (r *run) retireBackups(context.Context) error {
 	result := r.outcome.(*canceled)
+	r.releaseEndpoint(r.blueprint)
 	for _, b := range r.attempts {
 		if err := os.Rename(b.file, b.file+canceledSuffix); err != nil {
 			return fmt.Errorf("retiring the recovery's backup: %w", err)

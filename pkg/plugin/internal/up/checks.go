@@ -1,6 +1,7 @@
 package up
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -70,13 +71,12 @@ func (r *run) checkHost(h *host) error {
 	case h.report.Claim == "" && h.report.Failure != "" && !hasOwnDataAside:
 		return errors.New(h.report.Failure)
 	case h.report.Claim != "" && !mayBeOwn:
-		return fmt.Errorf("it has the data of machine %s. To continue with that cluster, use its backup. To erase the host, see "+
-			"https://github.com/capk3s/capk3s/blob/main/docs/ssh.md#free-a-host", h.owner())
+		return fmt.Errorf("it has the data of machine %s. To continue with that cluster, use its backup. To erase the host, see %s", h.owner(), freeHostProcedure)
 	case r.usesBuild() && !fileExists(r.archiveFor(h)):
 		return fmt.Errorf("the build has no %s for it. Run: make up PLATFORMS=linux/%s", existinghosts.BuildArchive(h.architecture), h.architecture)
 	}
 	_, err := b.hostObject(h, named(b.hosts, h.name))
-	return err
+	return cmp.Or(r.checkMembership(h), err)
 }
 
 // checkAgainstSpec runs the checks of a host's bootstrap in advance, such as those of its ports and its disk. It skips a host that keeps
@@ -144,6 +144,14 @@ func (r *run) checkConflicts(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	_, err = r.countHosts(live.hosts.Items)
-	return err
+	if err := r.conflictWith(live); err != nil {
+		return err
+	}
+	return unchanged(onEach(r.hosts, func(h *host) error {
+		hasMachine := slices.ContainsFunc(live.sshMachines.Items, func(m infrav1.KThreesSSHMachine) bool { return m.Spec.ProviderID == h.report.Claim })
+		if h.report.Claim != "" && live.host(h.name) == nil && !hasMachine {
+			return fmt.Errorf("it still has the data of machine %s, which the cluster no longer has. To erase the host, see %s", h.owner(), freeHostProcedure)
+		}
+		return nil
+	}))
 }

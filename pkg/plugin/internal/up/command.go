@@ -23,6 +23,8 @@ const defaultVersion = "v1.36.5+k3s1"
 
 const (
 	manual              = "https://github.com/capk3s/capk3s/blob/main/docs/self-management.md"
+	freeHostProcedure   = "https://github.com/capk3s/capk3s/blob/main/docs/ssh.md#free-a-host"
+	addressProcedure    = "https://github.com/capk3s/capk3s/blob/main/docs/existing-host-operations.md#change-the-address-of-a-host"
 	encryptionProcedure = "https://github.com/capk3s/capk3s/blob/main/docs/SECURITY.md#encrypt-the-secrets-of-an-existing-cluster"
 
 	snapshotsHaveKeys = "Its snapshots on the servers and in a bucket are as secret as its keys, because they contain its token, its CA keys and its SSH key."
@@ -52,11 +54,13 @@ func (r *run) command(c *cli.Env) *cobra.Command {
 		Long: `Create a cluster on existing hosts, and install Cluster API and the K3s providers in it. It needs no management cluster.
 A host is [NAME=][USER@]ADDRESS, and must be in known_hosts. The command checks all hosts before it changes any.
 
-Your SSH key only logs in. The cluster gets a key of its own, which the command adds to authorized_keys on each host.
+Your SSH key only logs in. The cluster gets a key of its own, which the command adds to authorized_keys on each host, and
+records in NAME.authorizations until it is revoked.
 
 The command writes NAME.kubeconfig, encrypted backups named NAME-TIME.age, and encrypted etcd snapshots named
-NAME-TIME.snapshot.age into the current directory. It overwrites no file. If it is interrupted, run it again in that
-directory. On a finished cluster, it adds new hosts, and removes nothing. Without hosts, it only writes a backup and a snapshot.
+NAME-TIME.snapshot.age into the current directory. It overwrites none of them. If it is interrupted, run it again in that
+directory. On a finished cluster, it adds new hosts, repairs the providers, and never undoes a scale-down. Without hosts, it
+writes a backup and a snapshot, and changes no object.
 
 With --snapshot, it recovers a cluster whose servers are lost. Until the restored cluster works, --cancel-recovery returns to
 the previous servers.`,

@@ -8,23 +8,27 @@ import (
 	"io"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
-	corev1 "k8s.io/api/core/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts/claim"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
 )
 
 // teardown is one call of "down".
 type teardown struct {
 	session
-	blueprint *blueprint
-	yes       bool
+	yes bool
+
+	blueprint      *blueprint
+	authorizations *authorizations
+
+	// managed lists the other Clusters in the cluster, as NAMESPACE/NAME.
+	managed []string
 }
 
 // DownCommand returns the command "down".
@@ -35,10 +39,10 @@ func (t *teardown) command(c *cli.Env) *cobra.Command {
 		Use:   "down NAME",
 		Short: "Remove a cluster that up has created (alpha)",
 		Long: `Erase the hosts of a cluster that manages itself, including their volumes, and remove the cluster's SSH key from them.
-The command reads the hosts from the cluster's backup, and from the cluster if it is reachable. It names them before it prompts
-for confirmation. It erases only hosts that have a claim of this cluster, and deletes no file on your computer.
+The command reads the hosts from the cluster's backup, from NAME.authorizations, and from the cluster if it is reachable. It
+names them before it prompts for confirmation. It erases only hosts that have a claim of this cluster, and deletes no backup.
 
-The exit code is 1 if a host could not be checked or cleaned. Run the command again when that host is back.`,
+The exit code is 1 unless each host was verified to be clean. Run the command again when a missing host is back.`,
 		Example: `  # Remove the cluster whose files are in the current directory
   clusterctl k3s down lab`,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -47,7 +51,7 @@ The exit code is 1 if a host could not be checked or cleaned. Run the command ag
 			}
 			defer t.end()
 			removed, err := t.down(cmd.Context(), func() error { return cli.Confirm(cmd.Context(), cmd) })
-			if err := c.Report(removed, err); err != nil || len(removed.Remaining) == 0 {
+			if err := c.Report(removed, err); err != nil || removed.isComplete() {
 				return err
 			}
 			return cli.ErrNegativeResult
@@ -59,24 +63,70 @@ The exit code is 1 if a host could not be checked or cleaned. Run the command ag
 }
 
 func (t *teardown) down(ctx context.Context, confirm func() error) (*removal, error) {
+	if err := t.lockFiles(); err != nil {
+		return nil, err
+	}
 	if err := t.load(ctx); err != nil {
 		return nil, err
 	}
-	b, result := t.blueprint, &removal{Cluster: t.name, Erased: []string{}}
-	reachable := result.keep(t.hosts, t.progress, func(h *host) error { return h.inspect(ctx) })
+	result := &removal{Cluster: t.name, Erased: []string{}}
+	reachable := t.inspectHosts(ctx, result)
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
 	}
+	erased := slices.DeleteFunc(slices.Clone(reachable), func(h *host) bool { return !t.isOwn(h) })
+	t.printPlan(reachable, erased)
+	if !t.yes {
+		if err := confirm(); err != nil {
+			return nil, err
+		}
+	}
+	if err := t.stop(ctx, reachable, erased); err != nil {
+		return nil, fmt.Errorf("nothing was erased: %w", err)
+	}
+	cleaned := result.keep(reachable, t.progress, func(h *host) error { return t.clean(ctx, h, slices.Contains(erased, h)) })
+	for _, h := range cleaned {
+		t.authorizations.remove(h.spec, t.authorizations.keysOn(h.spec)...)
+		if slices.Contains(erased, h) {
+			result.Erased = append(result.Erased, h.name)
+		}
+	}
+	if err := errors.Join(t.authorizations.save(), ctx.Err()); err != nil {
+		return result, err
+	}
+	t.verify(ctx, cleaned, result)
+	return result, ctx.Err()
+}
+
+// inspectHosts returns the reachable hosts. It drops a host that has left and refuses the cluster's keys, because that one is clean.
+func (t *teardown) inspectHosts(ctx context.Context, result *removal) (reachable []*host) {
+	all := slices.Clone(t.hosts)
+	for i, err := range errorsOnEach(all, func(h *host) error { return h.inspect(ctx) }) {
+		h := all[i]
+		keys := t.authorizations.keysOn(h.spec)
+		switch hasLeft := !slices.ContainsFunc(t.blueprint.hosts, func(object *infrav1.KThreesSSHHost) bool { return object.Spec.Address == h.spec.Address }); {
+		case err == nil:
+			reachable = append(reachable, h)
+		case hasLeft && !t.authorizations.hasDataOn(h.spec) && h.refusesAll(err, keys):
+			t.authorizations.remove(h.spec, keys...)
+			t.hosts = slices.DeleteFunc(t.hosts, func(other *host) bool { return other == h })
+		default:
+			t.progress.say(h.name, "%v", err)
+			result.addRemaining(h)
+		}
+	}
+	return reachable
+}
+
+func (t *teardown) printPlan(reachable, erased []*host) {
 	fmt.Fprintf(t.progress, "This removes cluster %s and all its data, including its volumes and the snapshots on its servers.\n", t.name)
-	var erased []*host
 	for _, h := range t.hosts {
 		fate := "only the cluster's SSH key and image are removed"
 		switch {
 		case !slices.Contains(reachable, h):
 			fate = "is skipped, and keeps its data and the cluster's keys"
-		case t.isOwn(h):
+		case slices.Contains(erased, h):
 			fate = "is ERASED"
-			erased = append(erased, h)
 		case h.hasPrevious && h.report.Claim == "":
 			fate = "keeps the data that the recovery of a different cluster has set aside; only the cluster's SSH key is removed"
 		case h.report.Claim != "":
@@ -84,37 +134,64 @@ func (t *teardown) down(ctx context.Context, confirm func() error) (*removal, er
 		}
 		fmt.Fprintf(t.progress, "  %s (%s): %s\n", h.name, h.spec.Address, fate)
 	}
-	if !t.yes {
-		if err := confirm(); err != nil {
-			return nil, err
-		}
+	if len(t.managed) > 0 {
+		fmt.Fprintf(t.progress, "This also DESTROYS the token and the CAs of these Clusters, which it manages, and which its backups do not contain: %s.\n"+
+			"First move them to a different management cluster, or run for each: clusterctl k3s backup NAME -n NAMESPACE --kubeconfig %s\n",
+			strings.Join(t.managed, ", "), output.ShellWords(t.kubeconfigFile()))
 	}
-	// All providers stop first, because they would claim a cleaned host again.
-	err := onEach(erased, func(h *host) error {
+}
+
+// isOwn also accepts a claim that an unfinished recovery has released or set aside, and one that is too new to have a CA.
+func (t *teardown) isOwn(h *host) bool {
+	b := t.blueprint
+	var recorded string
+	if object := named(b.hosts, h.name); object != nil {
+		recorded = claim.Of(object).ID
+	}
+	isRecorded := recorded != "" && slices.Contains([]string{h.report.Claim, h.previousClaim}, recorded)
+	isJoining := h.report.Claim != "" && h.membership.ClusterID == b.id() && len(h.serverCA) == 0 && len(t.managed) == 0
+	return isRecorded || isJoining || h.belongsTo(b) || b.isAttemptOn(h)
+}
+
+// stop records the hosts, which the cluster can no longer name afterwards. It stops all providers, because they would claim a cleaned host
+// again.
+func (t *teardown) stop(ctx context.Context, reachable, erased []*host) error {
+	b := t.blueprint
+	for _, h := range reachable {
+		t.authorizations.add(h.name, h.spec, h.trust.File(), append(h.membership.KeysOf(b.id()), b.publicKey())...)
+	}
+	for _, h := range erased {
+		t.authorizations.markData(h.spec)
+	}
+	if err := t.authorizations.save(); err != nil {
+		return err
+	}
+	confirmed := map[*host]string{}
+	for _, h := range erased {
+		confirmed[h] = h.report.Claim
+	}
+	// A command of a different cluster may go on using its own hosts.
+	own := slices.DeleteFunc(slices.Clone(reachable), func(h *host) bool { return h.membership.ClusterID != b.id() && !slices.Contains(erased, h) })
+	if err := t.reserve(ctx, own); err != nil {
+		return err
+	}
+	if err := onEach(erased, func(h *host) error {
+		if h.report.Claim != "" && h.report.Claim != confirmed[h] {
+			return errors.New("its claim has changed since the check. Run the command again")
+		}
+		return nil
+	}); err != nil {
+		return err
+	}
+	return onEach(erased, func(h *host) error {
 		t.progress.say(h.name, "Stopping K3s")
 		_, err := h.call(ctx, "stop_k3s", h.report.Claim, "*")
 		return err
 	})
-	if err != nil {
-		return nil, fmt.Errorf("nothing was erased: %w", err)
-	}
-	cleaned := result.keep(reachable, t.progress, func(h *host) error { return t.clean(ctx, h, slices.Contains(erased, h), b.publicKey()) })
-	for _, h := range erased {
-		if slices.Contains(cleaned, h) {
-			result.Erased = append(result.Erased, h.name)
-		}
-	}
-	return result, ctx.Err()
 }
 
-// isOwn also accepts a claim that an unfinished recovery has released or set aside.
-func (t *teardown) isOwn(h *host) bool {
-	recorded := claim.Of(named(t.blueprint.hosts, h.name)).ID
-	isRecorded := recorded != "" && slices.Contains([]string{h.report.Claim, h.previousClaim}, recorded)
-	return isRecorded || h.belongsTo(t.blueprint) || t.blueprint.isAttemptOn(h)
-}
-
-func (t *teardown) clean(ctx context.Context, h *host, erase bool, key string) error {
+// clean revokes the key only from a host that is verified to have no data of the cluster, because a second command may need that key.
+func (t *teardown) clean(ctx context.Context, h *host, erase bool) error {
 	if erase {
 		t.progress.say(h.name, "Erasing the host")
 		if err := h.erasePrevious(ctx); err != nil {
@@ -124,107 +201,53 @@ func (t *teardown) clean(ctx context.Context, h *host, erase bool, key string) e
 			return err
 		}
 	}
-	// A different cluster on the host may need its own image, or the data that its recovery has set aside.
-	if h.report.Claim == "" && (erase || !h.hasPrevious) {
-		if _, err := h.call(ctx, "remove_files"); err != nil {
-			return err
-		}
+	if err := h.inspect(ctx); err != nil {
+		return err
 	}
-	reported, err := h.callAsUser(ctx, "revoke", key)
-	if reported.has("changed") {
+	if hasData := h.report.Claim != "" || h.hasPrevious; hasData && t.isOwn(h) {
+		return errors.New("the cluster has claimed it since the check. Run the command again")
+	}
+	removed, err := h.changeKeys(ctx, hostops.Leave, t.authorizations.keysOn(h.spec)...)
+	if removed {
 		t.progress.say(h.name, "Removed the cluster's SSH key")
 	}
 	return err
 }
 
-func (t *teardown) load(ctx context.Context) error {
-	newest, err := t.newestBackup()
-	file := cmp.Or(t.backupFile, newest)
-	if err != nil || file == "" {
-		return cmp.Or(err, errors.New("the cluster's backup is missing: run the command in its directory, or name it with --backup"))
-	}
-	if t.blueprint, err = t.readBackup(ctx, file); err != nil {
-		return err
-	}
+// verify looks for what is left after the hosts were cleaned: a server that no file names, and data for which a backup is still needed.
+func (t *teardown) verify(ctx context.Context, cleaned []*host, result *removal) {
 	b := t.blueprint
-	if b.clusterKey() == nil {
-		return fmt.Errorf("the cluster in %s was not created by clusterctl k3s up. Delete it in a management cluster; see "+manual, file)
+	if b.hasServerCA(t.serverCA(ctx, k3s.EndpointOf(b.cluster))) && len(result.Remaining) == 0 {
+		result.RespondingEndpoint = k3s.EndpointOf(b.cluster).String()
 	}
-	if err := t.addLiveHosts(ctx); err != nil {
-		return err
+	if !result.isComplete() {
+		return
 	}
-	t.hosts, err = t.hostsOf(b)
-	return err
-}
-
-// addLiveHosts adds the hosts and claims that are newer than the backup, if the cluster is reachable.
-func (t *teardown) addLiveHosts(ctx context.Context) error {
-	b := t.blueprint
-	ctx, cancel := context.WithTimeout(ctx, time.Minute)
-	defer cancel()
-	if !fileExists(t.kubeconfigFile()) || !t.responds(ctx, k3s.EndpointOf(b.cluster)) {
-		t.progress.say(t.name, "The cluster is not reachable, so only the hosts in %s are known", b.file)
-		return nil
-	}
-	if err := t.checkKubeconfigFile(b); err != nil {
-		return err
-	}
-	m, err := t.connectToCluster(b.cluster.Namespace)
+	t.releaseEndpoint(b)
+	files, _, err := t.listBackups()
 	if err != nil {
-		return err
+		result.keepFiles = "the directory could not be read"
 	}
-	live, err := readCluster(ctx, m, t.name)
-	if err != nil {
-		fmt.Fprintf(t.progress, "Warning: only the hosts in %s are known: %v\nIf you have moved the Cluster, delete it in its management cluster instead.\n", b.file, err)
-		return nil
-	}
-	for i := range live.sshMachines.Items {
-		err = cmp.Or(err, b.put(&live.sshMachines.Items[i]))
-	}
-	for i := range live.hosts.Items {
-		object, secret := &live.hosts.Items[i], &corev1.Secret{}
-		isUsed := slices.ContainsFunc(live.sshMachines.Items, func(machine infrav1.KThreesSSHMachine) bool { return machine.Spec.Pool == object.Spec.Pool })
-		if !isUsed && object.Spec.Pool != b.workerPool {
-			continue
-		}
-		// Only the machines say which claims are the cluster's, because a different cluster may use the same pool.
-		object.Annotations = nil
-		if m.Get(ctx, client.ObjectKey{Namespace: object.Namespace, Name: object.Spec.SecretName}, secret) == nil {
-			err = cmp.Or(err, b.put(object, secret))
+	for _, file := range files {
+		other, err := t.readBackupWith(ctx, file, io.Discard)
+		switch {
+		case err != nil:
+			result.keepFiles = file + " could not be read, and may belong to a different cluster"
+		case !other.isSameCluster(b):
+			result.keepFiles = fmt.Sprintf("%s belongs to a different cluster of this name. To remove that one, run: clusterctl k3s down %s", file,
+				output.ShellWords(t.name, "--backup", file))
+			for _, h := range cleaned {
+				if h.belongsTo(other) {
+					result.addRemaining(h)
+				}
+			}
+			if !result.isComplete() {
+				return
+			}
 		}
 	}
-	return cmp.Or(err, b.reload())
-}
-
-// removal is the output of "down".
-type removal struct {
-	Cluster string   `json:"cluster"`
-	Erased  []string `json:"erased"`
-
-	// Remaining lists the hosts that may still have the cluster's data or SSH key.
-	Remaining []string `json:"remaining,omitempty"`
-}
-
-// keep calls a function for each host, and returns those for which it succeeds. It reports the others as remaining.
-func (r *removal) keep(all []*host, progress *progress, do func(*host) error) (succeeded []*host) {
-	errs := errorsOnEach(all, do)
-	for i, h := range all {
-		if errs[i] == nil {
-			succeeded = append(succeeded, h)
-			continue
-		}
-		progress.say(h.name, "%v", errs[i])
-		r.Remaining = append(r.Remaining, h.name)
+	kept := slices.DeleteFunc(slices.Clone(cleaned), func(h *host) bool { return h.report.Claim == "" && !h.hasPrevious })
+	if len(kept) > 0 {
+		result.keepFiles = cmp.Or(result.keepFiles, "these hosts have data that the command could not attribute to it: "+namesOf(kept))
 	}
-	return succeeded
-}
-
-// Text implements [cli.TextPrinter].
-func (r *removal) Text(w io.Writer) (err error) {
-	if len(r.Remaining) > 0 {
-		_, err = fmt.Fprintf(w, "Cluster %s is not completely removed. These hosts may still have its data or its SSH key: %s.\n", r.Cluster, strings.Join(r.Remaining, ", "))
-		return err
-	}
-	_, err = fmt.Fprintf(w, "Removed cluster %s. Unless you want to recover it from a snapshot, run: rm -f %[1]s-????????-??????.* %[1]s.kubeconfig\n", r.Cluster)
-	return err
 }

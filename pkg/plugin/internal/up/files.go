@@ -12,9 +12,11 @@ import (
 	"time"
 
 	"k8s.io/client-go/tools/clientcmd"
+
+	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// The files of a cluster are NAME.kubeconfig, the backups NAME-TIME.age, and their snapshots NAME-TIME.snapshot.age.
+// The files of a cluster are NAME.kubeconfig, NAME.authorizations, the backups NAME-TIME.age, and their snapshots NAME-TIME.snapshot.age.
 const (
 	timeFormat     = "20060102-150405"
 	backupSuffix   = ".age"
@@ -46,8 +48,12 @@ func (s *session) checkKubeconfigFile(b *blueprint) error {
 	if !fileExists(file) {
 		return nil
 	}
-	if config, err := clientcmd.BuildConfigFromFlags("", file); err == nil && b.file != "" && b.sharesRoot(config.CAData) {
-		return nil
+	if config, err := clientcmd.BuildConfigFromFlags("", file); err == nil && b.file != "" {
+		// A user can change the address, and a rotation the CA. Clusters with a common root differ in both.
+		hasEndpoint := config.Host == k3s.EndpointOf(b.cluster).URL()
+		if b.hasServerCA(config.CAData) || (hasEndpoint && b.sharesRoot(config.CAData)) {
+			return nil
+		}
 	}
 	return fmt.Errorf("%s exists, and no backup in this directory belongs to it. Move the file away, or name the backup of its cluster with --backup", file)
 }

@@ -79,33 +79,6 @@ func (r *run) explainLostFirstServer(ctx context.Context, first *host) error {
 	return fmt.Errorf("the cluster in %s has already run, and host %s no longer has its data. %s", r.blueprint.file, first.name, found.advice)
 }
 
-// prepareHosts gives each host the cluster's SSH key and the providers' image.
-func (r *run) prepareHosts(ctx context.Context) error {
-	return onEach(r.hosts, func(h *host) error {
-		if err := r.authorize(ctx, h); err != nil {
-			return err
-		}
-		return r.provideImage(ctx, h)
-	})
-}
-
-func (r *run) authorize(ctx context.Context, h *host) error {
-	b := r.blueprint
-	reported, err := h.callAsUser(ctx, "authorize", b.publicKey(), "capk3s:"+r.name)
-	if err != nil {
-		return err
-	}
-	if reported.has("changed") {
-		r.progress.say(h.name, "Added the cluster's own SSH key to ~%s/.ssh/authorized_keys", cmp.Or(h.spec.User, "root"))
-	}
-	// The server may read a different file.
-	connection, err := h.login(ctx, "the cluster's key "+b.publicKey(), b.clusterKey())
-	if err == nil {
-		connection.Close()
-	}
-	return err
-}
-
 // startFirstServer claims and bootstraps the first host, as the infrastructure provider would.
 func (r *run) startFirstServer(ctx context.Context) error {
 	return r.bootstrap(ctx, func() {}, "To start over with different settings, run: clusterctl k3s down "+r.name)
@@ -193,6 +166,9 @@ func (r *run) openCluster(ctx context.Context) error {
 		}
 		return nil
 	})
+	if err == nil && !r.dryRun {
+		r.releaseEndpoint(r.blueprint)
+	}
 	if err == nil {
 		r.progress.say(r.name, "The API is reachable with %s", file)
 	}

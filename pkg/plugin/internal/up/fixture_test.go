@@ -11,7 +11,6 @@ import (
 	"net"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -25,9 +24,6 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/crypto/ssh"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
@@ -35,7 +31,6 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/existinghosts"
 	"github.com/capk3s/capk3s/internal/spec/encryption"
-	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
@@ -77,6 +72,7 @@ var k3sStandIn string
 type site struct {
 	t                    *testing.T
 	directory, namespace string
+	cache                string
 	userKey              sshserver.Key
 	hosts                []*taskhost.Host
 	routes               sync.Map
@@ -87,7 +83,7 @@ type site struct {
 
 func newSite(t *testing.T, hosts int) *site {
 	t.Helper()
-	s := &site{t: t, directory: t.TempDir(), namespace: env.Namespace(t), userKey: sshserver.NewKey(t)}
+	s := &site{t: t, directory: t.TempDir(), cache: t.TempDir(), namespace: env.Namespace(t), userKey: sshserver.NewKey(t)}
 	s.running.Store(true)
 	identity, err := age.GenerateX25519Identity()
 	require.NoError(t, err)
@@ -165,7 +161,7 @@ func (s *site) addHost(n int, hostKey sshserver.Key) {
 
 func (s *site) systems() systems {
 	return systems{
-		directory: s.directory, home: s.directory, build: s.path("build"),
+		directory: s.directory, home: s.directory, build: s.path("build"), cache: s.cache,
 		dial: func(_ context.Context, _, address string) (net.Conn, error) {
 			if local, found := s.routes.Load(address); found {
 				return net.Dial("tcp", local.(string))
@@ -177,11 +173,25 @@ func (s *site) systems() systems {
 			access.Server, access.ServerName = "", ""
 			return access.Connect()
 		},
-		responds: func(context.Context, k3s.Endpoint) bool {
-			return s.running.Load() && slices.ContainsFunc(s.hosts, func(h *taskhost.Host) bool { return fileExists(h.Path("/etc/cluster-api/k3s/done")) })
-		},
+		serverCA: s.serverCA,
 		clusterctl: func(context.Context, ...string) error { return nil },
 	}
+}
+
+// serverCA returns the CA of the first bootstrapped host. A restored server would take it from the snapshot.
+func (s *site) serverCA(ctx context.Context, _ k3s.Endpoint) []byte {
+	for _, h := range s.hosts {
+		if !s.running.Load() || !fileExists(h.Path("/etc/cluster-api/k3s/done")) {
+			continue
+		}
+		if bundle, err := os.ReadFile(h.Path(serverCAFile)); err == nil {
+			return bundle
+		}
+		restored := &corev1.Secret{}
+		_ = env.Client.Get(ctx, s.key("lab-ca"), restored) // A recovery deletes and restores it.
+		return append([]byte{}, restored.Data[corev1.TLSCertKey]...)
+	}
+	return nil
 }
 
 // watcher collects a command's output, and calls a function for each write.
@@ -278,37 +288,6 @@ func (s *site) secret(name string) map[string][]byte {
 	secret := &corev1.Secret{}
 	require.NoError(s.t, env.Client.Get(s.t.Context(), s.key(name), secret))
 	return secret.Data
-}
-
-// actAsProviders records the cluster, and reports a ready Machine for each host.
-func (s *site) actAsProviders() {
-	ctx, controlPlane := s.t.Context(), s.controlPlane()
-	record, err := initialization.RecordOf(controlPlane)
-	require.NoError(s.t, err)
-	record.ClusterUID = "uid"
-	if record.Restores() {
-		record.Restore.Result = initialization.RestoreCompleted
-	}
-	controlPlane.Annotations[controlplanev1.InitializedAnnotation], err = record.Annotation()
-	require.NoError(s.t, err)
-	require.NoError(s.t, env.Client.Update(ctx, controlPlane))
-	controlPlane.Status.ReadyReplicas = controlPlane.Spec.Replicas
-	require.NoError(s.t, env.Client.Status().Update(ctx, controlPlane))
-
-	cluster, machines := &clusterv1.Cluster{}, &clusterv1.MachineList{}
-	require.NoError(s.t, env.Client.Get(ctx, s.key("lab"), cluster))
-	conditions.Set(cluster, metav1.Condition{Type: clusterv1.ClusterAvailableCondition, Status: metav1.ConditionTrue, Reason: "Available"})
-	require.NoError(s.t, env.Client.Status().Update(ctx, cluster))
-	workers := &clusterv1.MachineDeployment{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: "lab-md-0"}}
-	require.NoError(s.t, mergePatch(ctx, env.Client, workers, `{"metadata":{"labels":{%q:"lab"}}}`, clusterv1.ClusterNameLabel))
-	for n := 2; n <= len(s.hosts); n++ {
-		require.NoError(s.t, client.IgnoreAlreadyExists(env.Client.Create(ctx, envtest.Machine(cluster, fmt.Sprint("joined-", n)))))
-	}
-	require.NoError(s.t, env.Client.List(ctx, machines, client.InNamespace(s.namespace)))
-	for _, machine := range machines.Items {
-		conditions.Set(&machine, metav1.Condition{Type: clusterv1.MachineReadyCondition, Status: metav1.ConditionTrue, Reason: "Ready"})
-		require.NoError(s.t, env.Client.Status().Update(ctx, &machine))
-	}
 }
 
 // join gives a host a claim that no backup has, and a server CA.

@@ -48,8 +48,12 @@ type host struct {
 	// connection is reused, because firewalls limit new ones. It is nil if there is none.
 	connection *sshclient.Connection
 
+	// hasUsersKey is true if the user has put a different key than the cluster's into the host's Secret.
+	hasUsersKey bool
+
 	// inspect sets these.
-	report hostops.Report
+	report     hostops.Report
+	membership hostops.Membership
 	description
 }
 
@@ -87,9 +91,35 @@ func (h *host) login(ctx context.Context, keys string, signers ...ssh.Signer) (*
 	target.Dial = h.dial
 	connection, refused := target.Connect(ctx)
 	if refused != nil {
-		return nil, errors.New(refused.Message)
+		return nil, &loginError{refused}
 	}
 	return connection, nil
+}
+
+// loginError has only the message of a refusal, because its reason is for conditions.
+type loginError struct{ refused *refusal.Error }
+
+func (e *loginError) Error() string { return e.refused.Message }
+
+// refusesAll reports whether an error proves that the host accepts none of the public keys.
+func (h *host) refusesAll(err error, keys []string) bool {
+	failed, isLogin := errors.AsType[*loginError](err)
+	wasNotTried := func(key string) bool {
+		return !slices.ContainsFunc(h.signers, func(signer ssh.Signer) bool { return hostops.KeyText(signer.PublicKey()) == key })
+	}
+	return isLogin && failed.refused.Reason == infrav1.LoginFailedReason && !slices.ContainsFunc(keys, wasNotTried)
+}
+
+// changeKeys calls a function of package hostops for public keys, unless there are none.
+func (h *host) changeKeys(ctx context.Context, operation func(hostops.Login, ...string) (bool, *refusal.Error), keys ...string) (changed bool, err error) {
+	if len(keys) == 0 {
+		return false, nil
+	}
+	_, err = h.use(ctx, func(c *sshclient.Connection) (_ string, refused *refusal.Error) {
+		changed, refused = operation(c, keys...)
+		return "", refused
+	})
+	return changed, err
 }
 
 func (h *host) disconnect() {
@@ -170,17 +200,8 @@ func (r reports) value(key string) string { return strings.Join(r[key], "") }
 
 // call runs a function of host.sh as root.
 func (h *host) call(ctx context.Context, words ...string) (reports, error) {
-	return h.callWith(ctx, (*sshclient.Connection).Run, words)
-}
-
-// callAsUser runs a function of host.sh without sudo.
-func (h *host) callAsUser(ctx context.Context, words ...string) (reports, error) {
-	return h.callWith(ctx, (*sshclient.Connection).RunAsUser, words)
-}
-
-func (h *host) callWith(ctx context.Context, run func(*sshclient.Connection, string) (string, *refusal.Error), words []string) (reports, error) {
 	script := operations + hostscript.Words(words...) + "\nreport done"
-	printed, err := h.use(ctx, func(c *sshclient.Connection) (string, *refusal.Error) { return run(c, script) })
+	printed, err := h.use(ctx, func(c *sshclient.Connection) (string, *refusal.Error) { return c.Run(script) })
 	if err != nil {
 		return nil, err
 	}
@@ -203,6 +224,10 @@ var architectures = map[string]string{"x86_64": "amd64", "aarch64": "arm64", "ar
 
 // inspect reads the host's claim, and checks a host without one as the provider does. It changes nothing.
 func (h *host) inspect(ctx context.Context) error {
+	if err := h.operate(ctx, hostops.ReadMembership()); err != nil {
+		return err
+	}
+	h.membership = h.report.Membership
 	if err := h.operate(ctx, hostops.Inspect(&infrav1.KThreesSSHHost{Spec: h.spec}, time.Now())); err != nil {
 		return err
 	}
@@ -223,14 +248,22 @@ func (h *host) inspect(ctx context.Context) error {
 
 // belongsTo reports whether the host has a claim of the cluster. The backup may be older than that claim, so the CA also counts.
 func (h *host) belongsTo(b *blueprint) bool {
-	return h.report.Claim != "" && (b.machineWith(h.report.Claim) != nil || b.sharesRoot(h.serverCA))
+	return h.report.Claim != "" && (b.machineWith(h.report.Claim) != nil || h.hasCAOf(b))
+}
+
+// hasCAOf also compares the host's assignment, because users can give several clusters the same CAs, or CAs with the same root.
+func (h *host) hasCAOf(b *blueprint) bool {
+	if h.membership.ClusterID != "" && b.id() != "" {
+		return h.membership.ClusterID == b.id() && b.sharesRoot(h.serverCA)
+	}
+	return b.hasServerCA(h.serverCA)
 }
 
 // isAttemptOn reports whether a recovery of the cluster has begun on a host that has no other claim.
 func (b *blueprint) isAttemptOn(h *host) bool {
 	hasOtherClaim := h.report.Claim != "" && !h.hasAttempt() && h.report.Claim != h.previousClaim
 	isKnown := slices.ContainsFunc(h.attempts, func(id string) bool { return b.machineWith(id) != nil })
-	hasOwnData := h.hasPrevious && b.sharesRoot(h.serverCA)
+	hasOwnData := h.hasPrevious && h.hasCAOf(b)
 	return !hasOtherClaim && (isKnown || hasOwnData)
 }
 
@@ -285,7 +318,7 @@ func checksum(name string) (string, error) {
 const maxLogins = 16
 
 // errorsOnEach calls a function for all hosts concurrently, and returns its results in their order.
-func errorsOnEach(hosts []*host, do func(*host) error) []error {
+func errorsOnEach[Host *host | revocation](hosts []Host, do func(Host) error) []error {
 	errs := make([]error, len(hosts))
 	var group errgroup.Group
 	group.SetLimit(maxLogins)

@@ -6,6 +6,7 @@
 #   import.sh           links the images into K3s' data directory; each bootstrap runs it
 #   snapshot-SUM        during a recovery: the snapshot from the user's computer
 #   previous, attempts  during a recovery: see previous.sh in package hostops
+#   cluster, keys       see membership.sh in package hostops
 #   given-up            the claim of a previous server that a recovery has left to the provider to erase
 #   copy-NUMBER         a link to a snapshot, while the user's computer downloads it
 set -eu
@@ -107,28 +108,6 @@ save_snapshot() {
 
 remove_file() {
 	rm -f "$1"
-}
-
-# authorize KEY COMMENT runs as the login's user.
-authorize() {
-	file=~/.ssh/authorized_keys
-	! grep -qsF "$1" "$file" || return 0
-	umask 077
-	mkdir -p ~/.ssh
-	[ -z "$(tail -c 1 "$file" 2>/dev/null)" ] || echo >>"$file"
-	echo "no-agent-forwarding,no-port-forwarding,no-pty,no-X11-forwarding $1 $2" >>"$file"
-	report changed
-}
-
-# revoke KEY runs as the login's user. The file is replaced in one step, because a partial one would lock the user out.
-revoke() {
-	grep -qsF "$1" ~/.ssh/authorized_keys || return 0
-	file=$(readlink -f ~/.ssh/authorized_keys)
-	cp -p "$file" "$file.capk3s"
-	grep -vF "$1" "$file" >"$file.capk3s" || [ $? = 1 ]
-	sync
-	mv "$file.capk3s" "$file"
-	report changed
 }
 
 # look_for PATH prepares the upload of a file, unless it exists.
@@ -249,8 +228,4 @@ check_restore() {
 # end_recovery DROP-IN
 end_recovery() {
 	rm -f "$1" "$own"/snapshot-*
-}
-
-remove_files() {
-	rm -rf "$own"
 }

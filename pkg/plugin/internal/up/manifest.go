@@ -249,7 +249,7 @@ func (b *blueprint) hostObject(h *host, existing *infrav1.KThreesSSHHost) (*infr
 	}
 	object.Spec.Address = h.spec.Address
 	object.Spec.User = h.spec.User
-	object.Spec.SecretName = object.Spec.Pool + "-ssh-" + h.name
+	object.Spec.SecretName = hostSecretName(object)
 	return object, nil
 }
 

@@ -150,13 +150,16 @@ func (r *run) use(b *blueprint) (err error) {
 		r.progress.say(r.name, "The cluster keeps its settings, because --filename and --version apply only to a new cluster")
 	}
 	if !r.namesHosts() && r.mode != backupOnly {
-		r.hosts, err = r.hostsOf(b)
-		return err
-	}
-	if key := b.clusterKey(); key != nil {
-		for _, h := range r.hosts {
-			h.signers = slices.Insert(h.signers, 0, key)
+		if r.hosts, err = r.hostsOf(b); err != nil {
+			return err
 		}
+	}
+	keys := b.clusterKeys()
+	if r.newest != nil && r.newest.isSameCluster(b) {
+		keys = slices.Concat(r.newest.clusterKeys(), keys[:min(1, len(keys))])
+	}
+	for _, h := range r.hosts {
+		h.signers = distinct(slices.Concat(keys, h.signers)...)
 	}
 	return nil
 }

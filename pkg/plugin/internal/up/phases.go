@@ -23,12 +23,17 @@ const (
 	erases
 )
 
-// phases returns the mode's description and its steps. No host is changed until the backup is written.
+// phases returns the mode's description and its steps. Until the backup is written, the hosts are only reserved.
 func (r *run) phases() (description string, _ []phase) {
 	var (
 		checkHosts     = phase{"Check the hosts", checks, r.checkHosts}
 		checkResumable = phase{"Check that the unfinished command can continue", checks, r.checkResumable}
 		writeKeys      = phase{"Write the keys and the first server's Machine to a backup", changes, r.writeKeys}
+		reserveHosts   = phase{"Reserve the hosts", changes, r.reserveHosts}
+		resumeKey      = phase{"Read the cluster's SSH key, if the cluster already manages itself", changes, r.adoptKeyAfterHandOver}
+		assignHosts    = phase{"Assign the hosts to the cluster", changes, r.assignToCluster}
+		replaceKey     = phase{"Back up a new SSH key of the cluster, if it has one, and revoke the previous key", changes, r.finishKeyReplacement}
+		revokeKeys     = phase{"Revoke previous SSH keys of the cluster, and its key on hosts that have left", changes, r.revokeStaleKeys}
 		prepareHosts   = phase{"Give the hosts the cluster's SSH key and the providers' image", changes, r.prepareHosts}
 		openCluster    = phase{"Wait for the API", changes, r.openCluster}
 		install        = phase{"Install or upgrade the providers", changes, r.installProviders}
@@ -42,16 +47,16 @@ func (r *run) phases() (description string, _ []phase) {
 		backUpAtOnce   = phase{backUp.title, changes, r.backUpAtOnce}
 	)
 	create := []phase{
-		prepareHosts,
+		prepareHosts, assignHosts,
 		{"Start the first server", changes, r.startFirstServer},
 		openCluster,
 		install,
 		{"Let Cluster API update the workers in place", changes, r.registerExtension},
 		{"Hand the cluster over to its own providers", changes, r.handOver},
-		addHosts, awaitCluster, backUp,
+		addHosts, replaceKey, awaitCluster, backUp, revokeKeys,
 	}
 	restore := []phase{
-		prepareHosts,
+		prepareHosts, assignHosts,
 		{"Copy the snapshot to the first server", changes, r.copySnapshot},
 		{"Stop K3s on the previous servers and the workers", changes, r.stopPreviousCluster},
 		{"Set the first server's previous data aside, and erase any earlier attempt", erases, r.clearFirstHost},
@@ -61,38 +66,46 @@ func (r *run) phases() (description string, _ []phase) {
 		{"Delete the snapshot's stale Machines and Nodes, and start the workers", changes, r.removeStaleObjects},
 		install,
 		{"Hand the cluster over to its providers, which erase the other previous servers. The recovery can no longer be canceled", erases, r.handOverRecovery},
-		addHosts, awaitCluster, enableWebhooks, erasePrevious, backUp,
+		addHosts, replaceKey, awaitCluster, enableWebhooks, erasePrevious, backUp, revokeKeys,
 	}
 	switch r.mode {
 	case creation:
-		return "create the cluster", slices.Concat([]phase{checkHosts, {"Check the tools and the endpoint, and generate the keys", changes, r.planCreation}, writeKeys}, create)
+		return "create the cluster", slices.Concat([]phase{
+			checkHosts,
+			{"Check the tools and the endpoint, and generate the keys", changes, r.planCreation},
+			reserveHosts, writeKeys,
+		}, create)
 	case resumedCreation:
-		return "resume the creation of the cluster", slices.Concat([]phase{checkHosts, checkResumable}, create)
+		return "resume the creation of the cluster", slices.Concat([]phase{checkHosts, checkResumable, reserveHosts, resumeKey}, create)
 	case hostAddition:
 		return "add hosts to the cluster, and update its providers", []phase{
 			{"Check the endpoint", checks, r.checkEndpoint},
 			checkHosts,
 			{"Compare the hosts with the cluster", checks, r.checkConflicts},
-			compare, prepareHosts, install, addHosts, awaitCluster, backUp,
+			compare,
+			reserveHosts,
+			{"Read the cluster's SSH key, or generate one if its Secret was deleted", changes, r.adoptKey},
+			prepareHosts, assignHosts, install, addHosts, replaceKey, awaitCluster, backUp, revokeKeys,
 		}
 	case backupOnly:
-		return "back up the cluster", []phase{checkAPI, compare, backUpAtOnce}
+		return "back up the cluster", []phase{checkAPI, compare, backUpAtOnce, revokeKeys}
 	case recoveryEnd:
-		return "end the recovery of the cluster", []phase{checkAPI, enableWebhooks, erasePrevious, backUpAtOnce}
+		return "end the recovery of the cluster", []phase{checkAPI, enableWebhooks, erasePrevious, backUpAtOnce, revokeKeys}
 	case recovery:
 		return "recover the cluster", slices.Concat([]phase{
 			{"Read the snapshot, and select its backup", checks, r.selectBackup},
 			checkHosts,
 			{"Check the previous servers, the K3s version and the tools", checks, r.planRecovery},
-			writeKeys,
+			reserveHosts, writeKeys,
 		}, restore)
 	case resumedRecovery:
-		return "resume the recovery of the cluster", slices.Concat([]phase{checkHosts, checkResumable}, restore)
+		return "resume the recovery of the cluster", slices.Concat([]phase{checkHosts, checkResumable, reserveHosts, resumeKey}, restore)
 	default:
 		return "cancel the recovery of the cluster", []phase{
 			{"Check that the recovery can be canceled", checks, r.checkCancelable},
 			{"Stop the workers, and erase the restored server", erases, r.eraseAttempt},
 			{"Move the previous data back, and start the previous servers and the workers", changes, r.startPreviousCluster},
+			{"Revoke the SSH key that the recovery has generated", changes, r.revokeAttemptKeys},
 			{"Retire the recovery's backups", changes, r.retireBackups},
 		}
 	}

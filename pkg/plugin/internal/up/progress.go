@@ -57,8 +57,10 @@ func (p *progress) latest() string {
 	return p.last
 }
 
-// errPending means that an awaited state has not been reached yet.
-var errPending = errors.New("pending")
+// pendingError is the reason why an awaited state has not been reached yet. Unlike other errors, it is printed at once.
+type pendingError string
+
+func (e pendingError) Error() string { return string(e) }
 
 // quietPeriod is how long errors are expected, for example while a webhook starts.
 const quietPeriod = 45 * time.Second
@@ -68,10 +70,11 @@ func (s *session) await(ctx context.Context, state string, attempt func() error)
 	s.progress.say(s.name, "%s", state)
 	for expectedUntil := time.Now().Add(quietPeriod); ; {
 		err := attempt()
-		switch {
+		switch reason, isPending := errors.AsType[pendingError](err); {
 		case err == nil || ctx.Err() != nil:
 			return cmp.Or(ctx.Err(), err)
-		case errors.Is(err, errPending):
+		case isPending:
+			s.progress.say(s.name, "%s: %s", state, reason)
 			expectedUntil = time.Now().Add(quietPeriod)
 		case time.Now().After(expectedUntil):
 			s.progress.say(s.name, "%s. The last attempt failed: %v", state, err)

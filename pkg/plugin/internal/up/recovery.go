@@ -10,7 +10,6 @@ import (
 	"strings"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
@@ -18,7 +17,6 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts/claim"
-	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -75,7 +73,7 @@ func (r *run) addRestoredServer(ctx context.Context, erased []*host) error {
 	first := firstServer{snapshot: r.source.onHost, previous: r.omittedHosts(), source: source}
 	record := &initialization.Record{FirstTime: b.record.FirstTime, Network: b.record.Network, Certificates: b.record.Certificates}
 	r.dropLostObjects()
-	if err := errors.Join(r.assignHosts(b), r.releaseClaims(erased), b.addSSHSecrets(r.hosts)); err != nil {
+	if err := errors.Join(r.assignHosts(b), r.releaseClaims(erased), r.addSSHSecrets()); err != nil {
 		return err
 	}
 	h := r.firstHost(r.hostForRestore())
@@ -146,7 +144,7 @@ func (b *blueprint) keepsWorker(h *host) bool {
 func (r *run) omittedHosts() (servers []netip.Addr) {
 	b := r.blueprint
 	known := b.hosts
-	if r.newest != nil && r.newest.sharesRoot(b.data(certs.ServerCA.SecretName(r.name), corev1.TLSCertKey)) {
+	if r.newest != nil && r.newest.isSameCluster(b) {
 		known = slices.Concat(known, r.newest.hosts)
 	}
 	seen := map[string]bool{}

@@ -32,12 +32,27 @@ type run struct {
 	// client is set once the cluster has a kubeconfig.
 	client *target.Management
 
+	// authorizations is nil until a phase needs it.
+	authorizations *authorizations
+
+	// replacesKey is true while the command gives the hosts a new SSH key of a running cluster.
+	replacesKey bool
+
+	// written is the last backup that the command has written of the running cluster, and live is its state at that time.
+	written *blueprint
+	live    *liveCluster
+
 	// outcome is set by the last phase.
 	outcome cli.TextPrinter
 }
 
 // up runs the phases of the mode. With --dry-run, it prints them, runs only the checks, and writes a new cluster's manifest.
 func (r *run) up(ctx context.Context, manifest io.Writer) error {
+	if !r.dryRun {
+		if err := r.lockFiles(); err != nil {
+			return err
+		}
+	}
 	if err := r.resolveHosts(ctx); err != nil {
 		return err
 	}
@@ -88,7 +103,7 @@ func (r *run) planCreation(ctx context.Context) error {
 	if err != nil {
 		return unchanged(err)
 	}
-	if err := b.addSSHSecrets(r.hosts); err != nil {
+	if err := r.addSSHSecrets(); err != nil {
 		return unchanged(err)
 	}
 	return unchanged(b.addFirstServer(ctx, firstServer{host: r.firstHost(r.hosts[0]).name}, record))

@@ -11,7 +11,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gofrs/flock"
 	"github.com/spf13/cobra"
+	"golang.org/x/crypto/ssh"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/remote/sshauth"
@@ -40,6 +42,10 @@ type session struct {
 	keys     userKeys
 	hosts    []*host
 
+	// locks and reserved are released when the command ends.
+	locks    []*flock.Flock
+	reserved []*host
+
 	// temporary is a directory that is deleted when the command ends, or empty.
 	temporary string
 }
@@ -49,22 +55,35 @@ type systems struct {
 	// directory has the cluster's files. It is empty for the working directory. build is the directory that "make up" has written, or empty.
 	directory, home, build string
 
+	// cache is the user's directory for caches, or empty.
+	cache string
+
+	// serverCA returns nil if no K3s server responds at the endpoint.
+	serverCA func(context.Context, k3s.Endpoint) []byte
+
 	dial       sshclient.DialFunc
 	connect    func(target.Access) (*target.Management, error)
-	responds   func(context.Context, k3s.Endpoint) bool
 	clusterctl func(ctx context.Context, args ...string) error
 }
 
 func realSystems() systems {
 	home, _ := os.UserHomeDir() // Without one, no host key is found.
-	return systems{home: home, build: findBuild(), connect: target.Access.Connect, responds: serverResponds, clusterctl: runClusterctl}
+	cache, _ := os.UserCacheDir()
+	return systems{home: home, cache: cache, build: findBuild(), connect: target.Access.Connect, serverCA: fetchServerCA, clusterctl: runClusterctl}
 }
 
-func serverResponds(ctx context.Context, endpoint k3s.Endpoint) bool {
+func fetchServerCA(ctx context.Context, endpoint k3s.Endpoint) []byte {
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
 	defer cancel()
-	_, err := k3s.FetchCACerts(ctx, endpoint)
-	return err == nil
+	bundle, err := k3s.FetchCACerts(ctx, endpoint)
+	if err != nil {
+		return nil
+	}
+	return append([]byte{}, bundle...)
+}
+
+func (s systems) responds(ctx context.Context, endpoint k3s.Endpoint) bool {
+	return s.serverCA(ctx, endpoint) != nil
 }
 
 func (s *session) addFlags(cmd *cobra.Command) {
@@ -91,6 +110,7 @@ func (s *session) begin(c *cli.Env, cmd *cobra.Command, args []string) error {
 }
 
 func (s *session) end() {
+	s.unlock()
 	for _, h := range s.hosts {
 		h.disconnect()
 	}
@@ -134,27 +154,36 @@ func (s *session) hostsOf(b *blueprint) ([]*host, error) {
 
 // hostOf returns a host that is verified with the key in a backup.
 func (s *session) hostOf(b *blueprint, object *infrav1.KThreesSSHHost) (*host, error) {
-	h := &host{name: object.Name, server: object.Spec.Pool == b.serverPool(), spec: object.Spec, dial: s.dial}
+	h := &host{name: object.Name, server: object.Spec.Pool == b.serverPool(), spec: object.Spec}
 	h.spec.NodeIPs = nil
-	address, err := sshauth.HostPort(object.Spec.Address)
+	secret := object.Spec.SecretName
+	return h, s.addLogin(h, b, b.data(secret, infrav1.KnownHostsKey), signerOf(b.data(secret, infrav1.PrivateKeyKey)))
+}
+
+// hostFor returns the host of an authorization, which the backup may lack.
+func (s *session) hostFor(b *blueprint, entry authorization) (*host, error) {
+	h := &host{name: entry.Host, spec: entry.spec()}
+	return h, s.addLogin(h, b, []byte(entry.KnownHosts), nil)
+}
+
+// addLogin lets a host log in with its own key, which may be nil, and then with those of the cluster and of the user.
+func (s *session) addLogin(h *host, b *blueprint, knownHosts []byte, own ssh.Signer) error {
+	address, err := sshauth.HostPort(h.spec.Address)
 	if err == nil {
-		h.trust, err = sshauth.TrustFor(b.data(object.Spec.SecretName, infrav1.KnownHostsKey), address)
+		h.trust, err = sshauth.TrustFor(knownHosts, address)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("it cannot be verified: %w", err)
+		return fmt.Errorf("it cannot be verified: %w", err)
 	}
-	if own, err := sshauth.ParsePrivateKey(b.data(object.Spec.SecretName, infrav1.PrivateKeyKey)); err == nil {
-		h.signers = append(h.signers, own)
-	}
-	// The user's keys still work on a host that lacks the cluster's.
-	h.signers = append(h.signers, s.keys.forHost(hosts.Resolver{Home: s.home}.DefaultKeyFiles())...)
-	return h, nil
+	h.dial = s.dial
+	h.signers = distinct(slices.Concat([]ssh.Signer{own}, b.clusterKeys(), s.keys.forHost(hosts.Resolver{Home: s.home}.DefaultKeyFiles()))...)
+	return nil
 }
 
 // commandWithHosts returns the command "up" with all hosts of a backup.
 func (s *session) commandWithHosts(b *blueprint) string {
 	var servers, workers []string
-	for _, object := range b.hosts {
+	for _, object := range b.ownHosts() {
 		argument := object.Name + "=" + cmp.Or(object.Spec.User, "root") + "@" + strings.TrimSuffix(object.Spec.Address, ":22")
 		if object.Spec.Pool == b.serverPool() {
 			servers = append(servers, argument)

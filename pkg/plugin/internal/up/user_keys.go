@@ -2,8 +2,6 @@ package up
 
 import (
 	"bytes"
-	"crypto/ed25519"
-	"encoding/pem"
 	"errors"
 	"fmt"
 	"io"
@@ -14,15 +12,9 @@ import (
 
 	"golang.org/x/crypto/ssh"
 	"golang.org/x/crypto/ssh/agent"
-	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	clusterctlv1 "sigs.k8s.io/cluster-api/cmd/clusterctl/api/v1alpha3"
 
-	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/input"
 	"github.com/capk3s/capk3s/internal/remote/sshauth"
-	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 )
 
 // userKeys are the user's own SSH keys, which only sign logins.
@@ -93,58 +85,4 @@ func (k *userKeys) forHost(files []string) (signers []ssh.Signer) {
 		}
 	}
 	return signers
-}
-
-// keySecretName returns the name of the Secret with the cluster's own SSH key. Each host's Secret has a copy.
-func (b *blueprint) keySecretName() string { return target.SSHKeySecretName(b.cluster.Name) }
-
-// clusterKey returns nil if the cluster has no key of its own.
-func (b *blueprint) clusterKey() ssh.Signer {
-	signer, _ := sshauth.ParsePrivateKey(b.data(b.keySecretName(), infrav1.PrivateKeyKey))
-	return signer
-}
-
-// publicKey returns the type and the data of the cluster's key, as authorized_keys has them.
-func (b *blueprint) publicKey() string {
-	return strings.TrimSpace(string(ssh.MarshalAuthorizedKey(b.clusterKey().PublicKey())))
-}
-
-func (b *blueprint) newSSHSecret(name string, data map[string][]byte) *corev1.Secret {
-	return &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: b.cluster.Namespace, Name: name, Labels: map[string]string{clusterctlv1.ClusterctlMoveLabel: ""}},
-		Type:       infrav1.SecretType,
-		Data:       data,
-	}
-}
-
-func (b *blueprint) hostSecret(name string, h *host) *corev1.Secret {
-	return b.newSSHSecret(name, map[string][]byte{
-		infrav1.PrivateKeyKey: b.data(b.keySecretName(), infrav1.PrivateKeyKey), infrav1.KnownHostsKey: h.trust.File(),
-	})
-}
-
-// addSSHSecrets adds the Secret of each host, and generates the cluster's key unless it has one.
-func (b *blueprint) addSSHSecrets(hosts []*host) error {
-	if b.clusterKey() == nil {
-		_, private, err := ed25519.GenerateKey(nil)
-		if err != nil {
-			return err
-		}
-		block, err := ssh.MarshalPrivateKey(private, "")
-		if err != nil {
-			return err
-		}
-		secret := b.newSSHSecret(b.keySecretName(), map[string][]byte{infrav1.PrivateKeyKey: pem.EncodeToMemory(block)})
-		// No object references the Secret, so only this label brings it into later backups.
-		secret.Labels[clusterv1.ClusterNameLabel] = b.cluster.Name
-		if err := errors.Join(b.put(secret), b.reload()); err != nil {
-			return err
-		}
-	}
-	for _, h := range hosts {
-		if err := b.put(b.hostSecret(named(b.hosts, h.name).Spec.SecretName, h)); err != nil {
-			return err
-		}
-	}
-	return b.reload()
 }

@@ -1,0 +1,199 @@
+package up
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/internal/existinghosts"
+)
+
+// replicasAnnotation is on a new KThreesSSHHost until its pool is scaled up. It has the replicas from before, so that an interrupted
+// command scales up exactly once.
+const replicasAnnotation = "infrastructure.cluster.x-k8s.io/k3s-previous-replicas"
+
+// addHosts creates the objects of new hosts, and scales up to use them. Hosts that the cluster already has change no replicas, so the
+// command never undoes a scale-down.
+func (r *run) addHosts(ctx context.Context) error {
+	if !r.namesHosts() {
+		return nil
+	}
+	var conflict error
+	err := r.await(ctx, "Adding the hosts", func() error {
+		live, err := readCluster(ctx, r.client, r.name)
+		if err != nil {
+			return err
+		}
+		if conflict = r.conflictWith(live); conflict != nil {
+			return nil //nolint:nilerr // A retry cannot resolve a conflict.
+		}
+		for _, h := range r.hosts {
+			if err := r.addHost(ctx, h, live); err != nil {
+				return err
+			}
+		}
+		return r.scaleUp(ctx, live)
+	})
+	return cmp.Or(err, conflict)
+}
+
+// conflictWith returns an error if a host on the command line contradicts the cluster's objects.
+func (r *run) conflictWith(live *liveCluster) error {
+	for _, object := range live.hosts.Items {
+		h := r.host(object.Name)
+		alias := slices.IndexFunc(r.hosts, func(other *host) bool { return other != h && other.spec.Address == object.Spec.Address })
+		wasServer := object.Spec.Pool == r.blueprint.serverPool()
+		switch {
+		case alias >= 0:
+			return fmt.Errorf("host %s is already in the cluster as %s: use that name", r.hosts[alias].name, object.Name)
+		case h == nil:
+		case !object.DeletionTimestamp.IsZero():
+			return fmt.Errorf("host %s is leaving the cluster. Omit it, or wait until its KThreesSSHHost is deleted", h.name)
+		case h.spec.Address != object.Spec.Address || h.server != wasServer:
+			return fmt.Errorf("host %s is already in pool %s with the address %s, which this command does not change. See %s", h.name, object.Spec.Pool,
+				object.Spec.Address, addressProcedure)
+		}
+	}
+	return nil
+}
+
+// addHost creates a host and its Secret, or updates that Secret.
+func (r *run) addHost(ctx context.Context, h *host, live *liveCluster) error {
+	if existing := live.host(h.name); existing != nil {
+		return r.writeHostSecret(ctx, h, existing)
+	}
+	object, err := r.blueprint.hostObject(h, nil)
+	if err != nil {
+		return err
+	}
+	if p := r.poolOf(live, object.Spec.Pool); p != nil {
+		object.Annotations = map[string]string{replicasAnnotation: strconv.Itoa(p.replicas)}
+	}
+	if err := r.writeHostSecret(ctx, h, object); err != nil {
+		return err
+	}
+	if err := r.client.Create(ctx, object); err != nil {
+		return err
+	}
+	live.hosts.Items = append(live.hosts.Items, *object)
+	return nil
+}
+
+// writeHostSecret also updates the Secret that a deleted host has left. The host keys change with a reinstallation or a new address.
+func (r *run) writeHostSecret(ctx context.Context, h *host, object *infrav1.KThreesSSHHost) error {
+	secret, wanted := &corev1.Secret{}, r.blueprint.hostSecret(object.Spec.SecretName, h)
+	err := r.client.Get(ctx, client.ObjectKeyFromObject(wanted), secret)
+	if apierrors.IsNotFound(err) {
+		return r.client.Create(ctx, wanted)
+	}
+	if err != nil || secret.Name != hostSecretName(object) || secret.Data == nil {
+		return err
+	}
+	before := secret.DeepCopy()
+	secret.Data[infrav1.KnownHostsKey] = wanted.Data[infrav1.KnownHostsKey]
+	if !h.hasUsersKey {
+		secret.Data[infrav1.PrivateKeyKey] = wanted.Data[infrav1.PrivateKeyKey]
+		metav1.SetMetaDataAnnotation(&secret.ObjectMeta, existinghosts.AuthorizedAnnotation, "")
+	}
+	hasSameHostKeys := bytes.Equal(before.Data[infrav1.KnownHostsKey], secret.Data[infrav1.KnownHostsKey])
+	if hasSameHostKeys && hasSameKey(before, secret) && len(before.Annotations) == len(secret.Annotations) {
+		return nil
+	}
+	return r.client.Update(ctx, secret)
+}
+
+// pool is the hosts of the control plane or of the workers' MachineDeployment.
+type pool struct {
+	owner      client.Object
+	hasServers bool
+	replicas   int
+
+	// previous is the replicas from before the new hosts. earlier counts the other hosts, and namesSpare is true if the command line has
+	// one of them that no Machine uses.
+	previous, earlier int
+	added             []*infrav1.KThreesSSHHost
+	namesSpare        bool
+}
+
+// poolOf returns nil for a pool that the command does not scale.
+func (r *run) poolOf(live *liveCluster, name string) *pool {
+	b, p := r.blueprint, &pool{}
+	if name == b.serverPool() {
+		p.owner, p.hasServers = live.KThrees(), true
+		p.replicas = int(ptr.Deref(live.KThrees().Spec.Replicas, 1))
+	}
+	for i := range live.deployments.Items {
+		if d := &live.deployments.Items[i]; !p.hasServers && b.workers != nil && d.Name == b.workers.Name && name == b.workerPool {
+			p.owner = d
+			p.replicas = int(ptr.Deref(d.Spec.Replicas, 0))
+		}
+	}
+	if p.owner == nil {
+		return nil
+	}
+	p.previous = p.replicas
+	for i := range live.hosts.Items {
+		object := &live.hosts.Items[i]
+		if object.Spec.Pool != name || !object.DeletionTimestamp.IsZero() {
+			continue
+		}
+		if previous, err := strconv.Atoi(object.Annotations[replicasAnnotation]); err == nil {
+			p.previous = min(p.previous, previous)
+			p.added = append(p.added, object)
+			continue
+		}
+		p.earlier++
+		p.namesSpare = p.namesSpare || (r.host(object.Name) != nil && object.Status.State != infrav1.HostClaimed)
+	}
+	return p
+}
+
+// wanted returns the replicas that use the new hosts. Those first take the places of hosts that have left.
+func (p *pool) wanted() int {
+	if len(p.added) == 0 {
+		return p.replicas
+	}
+	usable := min(p.previous, p.earlier) + len(p.added)
+	if !p.hasServers {
+		return max(p.replicas, usable)
+	}
+	// A single spare is left by an even number of hosts. A scale-down leaves at least two, which stay spares.
+	if p.namesSpare && p.earlier == p.previous+1 {
+		usable++
+	}
+	return max(p.replicas, serversFor(usable))
+}
+
+func (r *run) scaleUp(ctx context.Context, live *liveCluster) (err error) {
+	for _, name := range slices.Compact([]string{r.blueprint.serverPool(), r.blueprint.workerPool}) {
+		if p := r.poolOf(live, name); p != nil {
+			err = errors.Join(err, r.scalePool(ctx, p))
+		}
+	}
+	return err
+}
+
+func (r *run) scalePool(ctx context.Context, p *pool) error {
+	if wanted := p.wanted(); wanted != p.replicas {
+		if err := mergePatch(ctx, r.client, p.owner, `{"spec":{"replicas":%d}}`, wanted); err != nil {
+			return err
+		}
+	}
+	for _, object := range p.added {
+		if err := mergePatch(ctx, r.client, object, `{"metadata":{"annotations":{%q:null}}}`, replicasAnnotation); err != nil {
+			return err
+		}
+	}
+	return nil
+}
