@@ -1,12 +1,17 @@
 package up
 
 import (
+	"os"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/util/cert"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
 )
 
@@ -35,4 +40,97 @@ func TestDown_ErasesOnlyTheClustersHostsAfterConfirmation(t *testing.T) {
 	unused[2] = before[2]
 	unused[2][authorizedKeys] = s.userKey.Line
 	assert.Equal(t, unused, s.hostFiles())
+	assert.Contains(t, output, "Keep its files, because these hosts have data that the command could not attribute to it: pi3")
+	assert.NoFileExists(t, s.path("lab.authorizations"))
+}
+
+// Only the cluster knows the worker, because a different directory has added it.
+func TestDown_RemembersAHostThatWasUnreachable(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 2)
+	unused := s.hostFiles()
+	s.up("-f ./lab.yaml --servers pi1")
+	s.copy().up("--workers pi2")
+	s.join(2, s.secret("lab-ca")[corev1.TLSCertKey])
+
+	reconnect := s.disconnect(2)
+	for range 2 {
+		output, err := s.down("y\n")
+		require.ErrorIs(t, err, cli.ErrNegativeResult, output)
+		assert.Contains(t, output, "pi2 (192.0.2.12:22): is skipped")
+		assert.NotContains(t, output, "rm -f")
+	}
+	reconnect()
+	output, err := s.down("y\n")
+	require.NoError(t, err, output)
+	assert.Contains(t, output, "rm -f")
+	assert.Equal(t, unused, s.hostFiles())
+}
+
+func TestDown_ReportsAServerThatNoFileNames(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 2)
+	s.up("-f ./lab.yaml --servers pi1")
+	s.join(2, s.secret("lab-ca")[corev1.TLSCertKey])
+	s.hosts[1].Write("/etc/cluster-api/k3s/done", "")
+	output, err := s.down("y\n")
+	require.ErrorIs(t, err, cli.ErrNegativeResult, output)
+	assert.Contains(t, output, "still responds at 192.0.2.10:6443")
+	assert.NotContains(t, output, "rm -f")
+}
+
+// With v0.9.0, two commands in one directory wrote two sets of keys, and the newer one belonged to the command that failed.
+func TestDown_KeepsTheBackupsOfADifferentClusterInTheDirectory(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 1)
+	loser := s.copy()
+	loser.interrupt("-f ./lab.yaml --servers pi1", "Wrote the cluster's keys")
+	s.interrupt("-f ./lab.yaml --servers pi1", "Started the first server")
+	require.NoError(t, os.Rename(loser.backups()[0], s.path("lab-29990101-000000.age")))
+
+	output, err := s.down("y\n")
+	require.ErrorIs(t, err, cli.ErrNegativeResult, output)
+	assert.Contains(t, output, "clusterctl k3s down lab --backup "+s.backups()[0])
+	assert.NotContains(t, output, "rm -f")
+}
+
+func TestDown_GivesNoAdviceForAManagementClusterBeforeTheHandOver(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 1)
+	s.interrupt("-f ./lab.yaml --servers pi1", "The API is reachable")
+	output, err := s.down("y\n")
+	require.NoError(t, err, output)
+	assert.Contains(t, output, "does not manage itself yet")
+}
+
+func TestDown_NamesTheOtherClustersWhoseKeysItDestroys(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 1)
+	s.up("-f ./lab.yaml --servers pi1")
+	shop := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace(t), Name: "shop"}, Spec: clusterv1.ClusterSpec{Paused: new(true)}}
+	env.Create(t, shop)
+	output, _ := s.down("n\n")
+	assert.Regexp(t, "DESTROYS the token and the CAs of these Clusters.*"+shop.Namespace+"/shop", output)
+	assert.NotContains(t, output, s.namespace+"/lab")
+}
+
+func TestBelongsTo_DistinguishesClustersWhoseCAsShareARoot(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 1)
+	s.interrupt("-f ./lab.yaml --servers pi1", "Wrote the cluster's keys")
+	b := s.readBackup(s.backups()[0])
+	own := parseBundle(b.serverCA())
+	sibling := parseBundle(b.data("lab-etcd", corev1.TLSCertKey))[0]
+	bundle, err := cert.EncodeCertificates(sibling, own[len(own)-1])
+	require.NoError(t, err)
+	h := &host{report: hostops.Report{Claim: "newer than the backup"}, description: description{serverCA: bundle}}
+	assert.True(t, h.belongsTo(b), "a generated root belongs to one cluster, whose CAs may have been rotated")
+
+	b.remove("Secret", "lab-root")
+	require.NoError(t, b.reload())
+	assert.False(t, h.belongsTo(b), "a supplied root")
+	h.serverCA = b.serverCA()
+	assert.True(t, h.belongsTo(b))
+	h.membership.ClusterID = "different"
+	assert.False(t, h.belongsTo(b), "the same supplied CAs")
 }

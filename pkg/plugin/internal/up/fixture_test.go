@@ -70,12 +70,16 @@ var k3sStandIn string
 // site has a user's computer, and the hosts pi1 and so on, which run the real scripts in a sandbox. A namespace of the test's API server
 // stands for the cluster. The groups up-one and up-three of "make test-real" use a real K3s and the real providers instead.
 type site struct {
-	t                    *testing.T
-	directory, namespace string
-	cache                string
-	userKey              sshserver.Key
-	hosts                []*taskhost.Host
-	routes               sync.Map
+	*network
+	t                           *testing.T
+	directory, cache, namespace string
+}
+
+// network is what the directories of a site share.
+type network struct {
+	userKey sshserver.Key
+	hosts   []*taskhost.Host
+	routes  sync.Map
 
 	// running is whether a server responds at the endpoint, once a host is bootstrapped.
 	running atomic.Bool
@@ -83,7 +87,7 @@ type site struct {
 
 func newSite(t *testing.T, hosts int) *site {
 	t.Helper()
-	s := &site{t: t, directory: t.TempDir(), cache: t.TempDir(), namespace: env.Namespace(t), userKey: sshserver.NewKey(t)}
+	s := &site{network: &network{userKey: sshserver.NewKey(t)}, t: t, directory: t.TempDir(), cache: t.TempDir(), namespace: env.Namespace(t)}
 	s.running.Store(true)
 	identity, err := age.GenerateX25519Identity()
 	require.NoError(t, err)
@@ -109,6 +113,14 @@ func newSite(t *testing.T, hosts int) *site {
 		s.write(name, content)
 	}
 	return s
+}
+
+// copy returns a second directory on the same computer, with the files that exist now.
+func (s *site) copy() *site {
+	other := *s
+	other.directory = s.t.TempDir()
+	require.NoError(s.t, os.CopyFS(other.directory, os.DirFS(s.directory)))
+	return &other
 }
 
 // fixedHostKey returns the key that the backups in the releases' fixtures have too.
@@ -173,7 +185,7 @@ func (s *site) systems() systems {
 			access.Server, access.ServerName = "", ""
 			return access.Connect()
 		},
-		serverCA: s.serverCA,
+		serverCA:   s.serverCA,
 		clusterctl: func(context.Context, ...string) error { return nil },
 	}
 }
@@ -207,16 +219,26 @@ func (w *watcher) Write(text []byte) (int, error) {
 
 // execute runs a command, and interrupts it when it prints stopAt, unless that is empty.
 func (s *site) execute(command func(*cli.Env) *cobra.Command, arguments, stdin, stopAt string) (string, error) {
+	return s.executeWith(command, arguments, stdin, func(text string) bool {
+		switch {
+		case stopAt != "" && strings.Contains(text, stopAt):
+			return true
+		case strings.Contains(text, "Waiting for all hosts"):
+			s.actAsProviders()
+		}
+		return false
+	})
+}
+
+// executeWith runs a command, which waits while interrupts looks at each text that it prints.
+func (s *site) executeWith(command func(*cli.Env) *cobra.Command, arguments, stdin string, interrupts func(text string) bool) (string, error) {
 	ctx, cancel := context.WithTimeout(s.t.Context(), 3*time.Minute)
 	defer cancel()
 	output := &watcher{see: func(text string) {
-		switch {
-		case stopAt != "" && strings.Contains(text, stopAt):
+		if interrupts(text) {
 			cancel()
-		case strings.Contains(text, "Started the first server"):
+		} else if strings.Contains(text, "Started the first server") {
 			s.running.Store(true)
-		case strings.Contains(text, "Waiting for all hosts"):
-			s.actAsProviders()
 		}
 	}}
 	cmd := command(&cli.Env{Access: target.Access{Namespace: s.namespace}, Out: output})
@@ -229,7 +251,29 @@ func (s *site) execute(command func(*cli.Env) *cobra.Command, arguments, stdin, 
 }
 
 func (s *site) upUntil(arguments, stopAt string) (string, error) {
-	return s.execute((&run{session: session{systems: s.systems()}}).command, arguments, "", stopAt)
+	return s.execute(s.upCommand(), arguments, "", stopAt)
+}
+
+func (s *site) upCommand() func(*cli.Env) *cobra.Command {
+	return (&run{session: session{systems: s.systems()}}).command
+}
+
+// upWhile calls a function when the command first prints a text.
+func (s *site) upWhile(arguments, step string, meanwhile func()) (string, error) {
+	s.t.Helper()
+	var called bool
+	output, err := s.executeWith(s.upCommand(), arguments, "", func(text string) bool {
+		if !called && strings.Contains(text, step) {
+			called = true
+			meanwhile()
+		}
+		if strings.Contains(text, "Waiting for all hosts") {
+			s.actAsProviders()
+		}
+		return false
+	})
+	require.True(s.t, called, output)
+	return output, err
 }
 
 func (s *site) up(arguments string) string {

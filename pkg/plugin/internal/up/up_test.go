@@ -16,7 +16,6 @@ import (
 	"golang.org/x/crypto/ssh"
 	"golang.org/x/crypto/ssh/agent"
 	corev1 "k8s.io/api/core/v1"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/capk3s/capk3s/hack/checkout"
@@ -168,25 +167,6 @@ func TestUp_WarnsWhileTheClusterDoesNotEncryptItsSecrets(t *testing.T) {
 	output := s.up(s.editManifest("    serverConfig:\n", "    serverConfig:\n      secretsEncryption: false\n") + "--servers pi1")
 	assert.Contains(t, output, "Warning: the manifest turns secrets encryption off")
 	assert.Contains(t, s.up(""), "as secret as its keys")
-}
-
-func TestUp_AddsHostsAndRemovesNone(t *testing.T) {
-	t.Parallel()
-	s := newSite(t, 5)
-	s.up("-f ./lab.yaml --servers pi1")
-	replicas := func() [2]int32 {
-		workers := &clusterv1.MachineDeployment{}
-		require.NoError(t, env.Client.Get(t.Context(), s.key("lab-md-0"), workers))
-		return [2]int32{*s.controlPlane().Spec.Replicas, *workers.Spec.Replicas}
-	}
-	s.up("--servers pi1,pi2 --workers pi4")
-	assert.Equal(t, [2]int32{1, 1}, replicas())
-	s.up("--servers pi1,pi2,pi3")
-	s.up("--servers pi1")
-	assert.Equal(t, [2]int32{3, 1}, replicas())
-	assert.Contains(t, s.refuse("--servers pi4"), "already in pool lab-workers")
-	assert.Contains(t, s.refuse("--workers pi4=pi5"), "already in pool lab-workers")
-	assert.Contains(t, s.refuse("--endpoint 192.0.2.99"), "cannot change")
 }
 
 func TestUp_NeverInitializesAClusterTwice(t *testing.T) {

@@ -1,0 +1,58 @@
+package up
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+)
+
+func TestUp_PrintsWhyTheClusterIsNotReady(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 4)
+	s.up("-f ./lab.yaml --servers pi1,pi2,pi3,pi4")
+	ctx := t.Context()
+	setFalse := func(object interface {
+		client.Object
+		conditions.Setter
+	}, name, condition string,
+	) {
+		require.NoError(t, env.Client.Get(ctx, s.key(name), object))
+		conditions.Set(object, metav1.Condition{Type: condition, Status: metav1.ConditionFalse, Reason: "Broken", Message: "the cause"})
+		require.NoError(t, env.Client.Status().Update(ctx, object))
+	}
+	for _, c := range []struct {
+		reason string
+		cause  func()
+	}{
+		{"host pi4 has neither joined nor is a spare", func() { setFalse(&infrav1.KThreesSSHHost{}, "pi4", clusterv1.ReadyCondition) }},
+		{"2 of 3 servers are ready: Machine joined-pi2 is not ready: the cause", func() {
+			setFalse(&clusterv1.Machine{}, "joined-pi2", clusterv1.MachineReadyCondition)
+		}},
+		{"etcd does not have all its members yet: the cause", func() {
+			setFalse(&controlplanev1.KThreesControlPlane{}, "lab-control-plane", controlplanev1.EtcdClusterHealthyCondition)
+		}},
+		{"the operator has not reported the servers yet", func() {
+			require.NoError(t, mergePatch(ctx, env.Client, s.controlPlane(), `{"spec":{"rollout":{"after":"2027-01-01T00:00:00Z"}}}`))
+		}},
+		// The conditions of a deleted Machine stay true while no provider runs.
+		{"Machine joined-pi2 is being deleted", func() {
+			machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: "joined-pi2"}}
+			require.NoError(t, mergePatch(ctx, env.Client, machine, `{"metadata":{"finalizers":[%q]}}`, clusterv1.MachineFinalizer))
+			require.NoError(t, env.Client.Delete(ctx, machine))
+		}},
+	} {
+		s.actAsProviders()
+		c.cause()
+		output, err := s.executeWith(s.upCommand(), "--servers pi4", "", func(text string) bool { return strings.Contains(text, "Waiting for all hosts to join: ") })
+		require.ErrorContains(t, err, "interrupted", output)
+		require.Contains(t, output, "Waiting for all hosts to join: "+c.reason)
+	}
+}

@@ -1,0 +1,70 @@
+package up
+
+import (
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+)
+
+// disconnect makes a host unreachable until the returned function is called.
+func (s *site) disconnect(n int) (reconnect func()) {
+	address := fmt.Sprintf("192.0.2.1%d:22", n)
+	route, _ := s.routes.LoadAndDelete(address)
+	return func() { s.routes.Store(address, route) }
+}
+
+// clusterKeysOn returns the keys that a host accepts beside the user's.
+func (s *site) clusterKeysOn(n int) (keys []string) {
+	for line := range strings.Lines(s.hosts[n-1].Read(authorizedKeys)) {
+		if fields := strings.Fields(line); line != s.userKey.Line {
+			keys = append(keys, strings.Join(fields[len(fields)-3:len(fields)-1], " "))
+		}
+	}
+	return keys
+}
+
+func (s *site) publicKeyIn(secret string) string {
+	return publicKeyOf(s.secret(secret)[infrav1.PrivateKeyKey])
+}
+
+func (s *site) deleteSecret(name string) {
+	require.NoError(s.t, env.Client.Delete(s.t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: name}}))
+}
+
+// deleteHost deletes a host's object, as the provider does if it cannot reach the host.
+func (s *site) deleteHost(name string) {
+	require.NoError(s.t, env.Client.Delete(s.t.Context(), &infrav1.KThreesSSHHost{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: name}}))
+}
+
+// replicas returns the numbers of servers and workers.
+func (s *site) replicas() [2]int32 {
+	workers := &clusterv1.MachineDeployment{}
+	require.NoError(s.t, env.Client.Get(s.t.Context(), s.key("lab-md-0"), workers))
+	return [2]int32{*s.controlPlane().Spec.Replicas, *workers.Spec.Replicas}
+}
+
+func (s *site) scale(servers, workers int) {
+	deployment := &clusterv1.MachineDeployment{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: "lab-md-0"}}
+	require.NoError(s.t, mergePatch(s.t.Context(), env.Client, s.controlPlane(), `{"spec":{"replicas":%d}}`, servers))
+	require.NoError(s.t, mergePatch(s.t.Context(), env.Client, deployment, `{"spec":{"replicas":%d}}`, workers))
+}
+
+func (s *site) readBackup(file string) *blueprint {
+	reader, cmd := &session{name: "lab"}, &cobra.Command{}
+	reader.addFlags(cmd)
+	require.NoError(s.t, cmd.Flags().Set("identity", s.path("key.txt")))
+	require.NoError(s.t, reader.vault.Load(nil))
+	b, err := reader.readBackupWith(s.t.Context(), file, io.Discard)
+	require.NoError(s.t, err)
+	return b
+}
+
+func (s *site) newestBackup() *blueprint { return s.readBackup(s.backups()[len(s.backups())-1]) }
