@@ -106,6 +106,10 @@ func (r *run) writeHostSecret(ctx context.Context, h *host, object *infrav1.KThr
 		secret.Data[infrav1.PrivateKeyKey] = wanted.Data[infrav1.PrivateKeyKey]
 		metav1.SetMetaDataAnnotation(&secret.ObjectMeta, existinghosts.AuthorizedAnnotation, "")
 	}
+	if !hasSameKey(before, secret) {
+		// "kubectl apply" keeps a copy of the previous key there, which may be the user's own.
+		delete(secret.Annotations, corev1.LastAppliedConfigAnnotation)
+	}
 	hasSameHostKeys := bytes.Equal(before.Data[infrav1.KnownHostsKey], secret.Data[infrav1.KnownHostsKey])
 	if hasSameHostKeys && hasSameKey(before, secret) && len(before.Annotations) == len(secret.Annotations) {
 		return nil

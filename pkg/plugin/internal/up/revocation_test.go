@@ -66,6 +66,24 @@ func TestUp_DoesNotAuthorizeAKeyThatTheUserHasReplaced(t *testing.T) {
 	assert.Equal(t, s.userKey.Line+replacement.Line, s.hosts[0].Read(authorizedKeys))
 }
 
+func TestUp_RemovesEachCopyOfTheUsersKeyFromASecret(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 1)
+	s.up("-f ./lab.yaml --servers pi1")
+	secret := &corev1.Secret{}
+	require.NoError(t, env.Client.Get(t.Context(), s.key("lab-servers-ssh-pi1"), secret))
+	secret.Data[infrav1.PrivateKeyKey] = []byte(s.userKey.PEM)
+	secret.Annotations[corev1.LastAppliedConfigAnnotation] = s.userKey.PEM
+	require.NoError(t, env.Client.Update(t.Context(), secret))
+
+	s.deleteSecret("lab-ssh-key")
+	s.up("--servers pi1")
+	replaced := &corev1.Secret{}
+	require.NoError(t, env.Client.Get(t.Context(), s.key(secret.Name), replaced))
+	assert.Equal(t, s.publicKeyIn("lab-ssh-key"), s.publicKeyIn(secret.Name))
+	assert.NotContains(t, replaced.Annotations, corev1.LastAppliedConfigAnnotation)
+}
+
 func TestUp_GivesARecoveredClusterANewKey(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, 1)
