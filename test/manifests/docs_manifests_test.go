@@ -26,6 +26,7 @@ import (
 var foreignKinds = []string{
 	"kind.x-k8s.io/v1alpha4 Cluster", "velero.io/v1 Backup", "velero.io/v1 Restore", "kustomize.toolkit.fluxcd.io/v1 Kustomization",
 	"operator.cluster.x-k8s.io/v1alpha2 BootstrapProvider", "operator.cluster.x-k8s.io/v1alpha2 ControlPlaneProvider", "turtles-capi.cattle.io/v1alpha1 CAPIProvider",
+	"cert-manager.io/v1 Issuer", "cert-manager.io/v1 Certificate",
 	"admissionregistration.k8s.io/v1 ValidatingAdmissionPolicy", "admissionregistration.k8s.io/v1 ValidatingAdmissionPolicyBinding",
 }
 
