@@ -43,6 +43,7 @@ func TestReal(t *testing.T) {
 	t.Run("first-cluster", s.testFirstCluster)
 	t.Run("up-one", s.testUpOnOneHost)
 	t.Run("up-three", s.testUpOnThreeHosts)
+	t.Run("up-runbooks", s.testUpRunbooks)
 	t.Run("up-previous", s.testUpAfterPreviousRelease)
 	t.Run("encryption", s.testEncryption)
 	t.Run("k0smotron", s.testK0smotron)
