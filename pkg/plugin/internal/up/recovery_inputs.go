@@ -223,7 +223,9 @@ func (r *run) adoptVersion() error {
 	saved := r.snapshotVersion()
 	known := []string{saved, b.controlPlane.Spec.Version}
 	for _, h := range r.hosts {
-		if saved == "" || b.keepsWorker(h) {
+		// A worker reports its own version, and must not make the servers skip a minor version.
+		isPlausible := h.server || saved != "" || !k3s.SkipsMinor(b.controlPlane.Spec.Version, h.version)
+		if isPlausible && (saved == "" || b.keepsWorker(h)) {
 			known = append(known, h.version)
 		}
 	}
@@ -271,7 +273,7 @@ func (r *run) checkWorkersAgainst(version string) error {
 			workers = b.workers.Spec.Template.Spec.Version
 		}
 		if workers != "" && k3s.Compare(workers, version) > 0 && !k3s.SameMinor(workers, version) {
-			return fmt.Errorf("worker %s would run K3s %s, which is newer than %s: remove --version, or omit that host", h.name, workers, version)
+			return fmt.Errorf("worker %s would run K3s %s, which is newer than %s: use --version %[2]s, or omit that host", h.name, workers, version)
 		}
 	}
 	return nil

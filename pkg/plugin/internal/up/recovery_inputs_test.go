@@ -126,6 +126,11 @@ func TestUp_RestoresNoServerThatIsOlderThanAKeptWorker(t *testing.T) {
 	assert.Contains(t, s.refuse("--erase-hosts --snapshot ./snapshot --version "+previous), "worker pi2 would run K3s "+defaultVersion)
 	assert.Contains(t, s.attempt("--snapshot ./snapshot"), "Installing K3s "+defaultVersion)
 	assert.Contains(t, s.up("--cancel-recovery"), "previous data on pi1, pi2.")
+
+	// A snapshot without Nodes has no version that would limit the worker's.
+	s.write("unknown", snapshotfile.Save(t, true, s.bootstrapData(s.token(), true)))
+	s.hosts[1].Write("/test/bin/k3s", strings.ReplaceAll(k3sStandIn, "VERSION", "v1.37.1+k3s1"))
+	assert.Contains(t, s.refuse("--erase-hosts --snapshot ./unknown"), "worker pi2 would run K3s v1.37.1+k3s1, which is newer than "+previous)
 }
 
 func TestUp_GivesTheServersTheSnapshotsSecretsEncryption(t *testing.T) {
