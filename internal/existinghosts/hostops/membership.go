@@ -1,6 +1,7 @@
 package hostops
 
 import (
+	"cmp"
 	_ "embed" // For the script.
 	"slices"
 	"strconv"
@@ -105,19 +106,20 @@ func Revoke(login Login, keys ...string) (removed bool, _ *refusal.Error) {
 	return report.changed, refused
 }
 
-// Leave revokes the keys, and all others that the host has recorded for their cluster. It ends the host's assignment to that cluster,
-// and removes the providers' image unless the host is still in use. The given keys are revoked last, so a retry can log in with them.
-func Leave(login Login, keys ...string) (removed bool, _ *refusal.Error) {
+// Leave revokes a key, and all others that the host has recorded for its cluster. It ends the host's assignment to that cluster, and
+// removes the providers' image unless the host is still in use. The given key is revoked last, so a retry can log in with it.
+func Leave(login Login, key string) (removed bool, _ *refusal.Error) {
+	return LeaveCluster(login, "", key)
+}
+
+// LeaveCluster is like [Leave] for several keys, and also ends an assignment whose keys are already revoked. An empty ID stands for the
+// cluster of the first key.
+func LeaveCluster(login Login, clusterID string, keys ...string) (removed bool, _ *refusal.Error) {
 	found, refused := perform(login.Run, "read_membership")
 	if refused != nil {
 		return false, refused
 	}
-	clusterID := "none"
-	for _, key := range keys {
-		if id, isRecorded := found.Membership.Keys[key]; isRecorded {
-			clusterID = id
-		}
-	}
+	clusterID = cmp.Or(clusterID, found.Membership.Keys[keys[0]], "none")
 	others := slices.DeleteFunc(found.Membership.KeysOf(clusterID), func(key string) bool { return slices.Contains(keys, key) })
 	if len(others) > 0 {
 		if removed, refused = Revoke(login, others...); refused != nil {

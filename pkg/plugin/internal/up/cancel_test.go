@@ -68,12 +68,18 @@ func TestUp_AdvisesACancellationAfterAFailedRestore(t *testing.T) {
 	route, _ := s.routes.LoadAndDelete("192.0.2.13:22")
 	assert.Contains(t, s.refuse("--cancel-recovery"), "the restored server may be running on host pi3")
 	s.routes.Store("192.0.2.13:22", route)
-	s.routes.Delete("192.0.2.12:22")
+	reconnect := s.disconnect(2)
 	output = s.up("--cancel-recovery")
 	assert.Contains(t, output, "previous data on pi1.")
 	assert.Contains(t, output, "K3s may still be disabled on pi2.")
-	assert.Equal(t, before[:2], s.hostFiles()[:2])
+	assert.Equal(t, before[0], s.hostFiles()[0])
 	assert.NoFileExists(t, s.hosts[2].Path(claimFile))
+
+	// The next backup removes the recovery's key from the host that was away, and its files from the host that only it has used.
+	reconnect()
+	s.running.Store(true)
+	s.up("")
+	assert.Equal(t, before[1:], s.hostFiles()[1:])
 }
 
 // The data directory is a disk, and a second one has a volume.

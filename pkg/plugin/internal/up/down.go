@@ -13,7 +13,6 @@ import (
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts/claim"
-	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
@@ -207,7 +206,7 @@ func (t *teardown) clean(ctx context.Context, h *host, erase bool) error {
 	if hasData := h.report.Claim != "" || h.hasPrevious; hasData && t.isOwn(h) {
 		return errors.New("the cluster has claimed it since the check. Run the command again")
 	}
-	removed, err := h.changeKeys(ctx, hostops.Leave, t.authorizations.keysOn(h.spec)...)
+	removed, err := h.changeKeys(ctx, t.blueprint.leave, t.authorizations.keysOn(h.spec)...)
 	if removed {
 		t.progress.say(h.name, "Removed the cluster's SSH key")
 	}

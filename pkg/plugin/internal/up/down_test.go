@@ -39,6 +39,8 @@ func TestDown_ErasesOnlyTheClustersHostsAfterConfirmation(t *testing.T) {
 	require.NoError(t, err, output)
 	unused[2] = before[2]
 	unused[2][authorizedKeys] = s.userKey.Line
+	delete(unused[2], ownDirectory+"/cluster")
+	delete(unused[2], ownDirectory+"/keys")
 	assert.Equal(t, unused, s.hostFiles())
 	assert.Contains(t, output, "Keep its files, because these hosts have data that the command could not attribute to it: pi3")
 	assert.NoFileExists(t, s.path("lab.authorizations"))

@@ -383,5 +383,6 @@ func (s *site) interrupt(arguments, stopAt string) string {
 	s.t.Helper()
 	output, err := s.upUntil(arguments, stopAt)
 	require.ErrorContains(s.t, err, "interrupted", "%s\n%s", stopAt, output)
+	require.Contains(s.t, output, stopAt, "the command has timed out")
 	return output
 }

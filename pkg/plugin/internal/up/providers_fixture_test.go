@@ -79,7 +79,8 @@ func (s *site) fillPool(cluster *clusterv1.Cluster, pool string, replicas int32)
 			host.Status.Machine = machine.Name
 			require.NoError(s.t, client.IgnoreAlreadyExists(env.Client.Create(ctx, machine)))
 		default:
-			host.Status.State = infrav1.HostAvailable
+			require.NoError(s.t, mergePatch(ctx, env.Client, &host, `{"metadata":{"annotations":{%q:null}}}`, infrav1.ClaimAnnotation))
+			host.Status = infrav1.KThreesSSHHostStatus{State: infrav1.HostAvailable}
 			require.NoError(s.t, client.IgnoreNotFound(env.Client.Delete(ctx, machine)))
 		}
 		require.NoError(s.t, env.Client.Status().Update(ctx, &host))

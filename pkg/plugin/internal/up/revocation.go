@@ -11,6 +11,7 @@ import (
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
+	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
 // errKeepsData means that a host has left, and has lost the cluster's key, but not its data.
@@ -112,7 +113,7 @@ func (r *run) revoke(ctx context.Context, stale revocation) error {
 	}
 	operation := hostops.Revoke
 	if stale.hasLeft {
-		operation = hostops.Leave
+		operation = b.leave
 	}
 	keepsData := stale.hasLeft && (h.belongsTo(b) || b.isAttemptOn(h))
 	removed, err := h.changeKeys(ctx, operation, stale.keys...)
@@ -128,6 +129,10 @@ func (r *run) revoke(ctx context.Context, stale revocation) error {
 		return errKeepsData
 	}
 	return nil
+}
+
+func (b *blueprint) leave(login hostops.Login, keys ...string) (bool, *refusal.Error) {
+	return hostops.LeaveCluster(login, b.id(), keys...)
 }
 
 // currentObjectOf returns the object under which the cluster still has an inspected host, or nil.
