@@ -39,6 +39,9 @@ type options struct {
 
 	// replace allows replacing K3s providers that this command did not install.
 	replace bool
+
+	// onlyOnServers keeps the providers off the workers.
+	onlyOnServers bool
 }
 
 func main() {

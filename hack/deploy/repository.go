@@ -50,6 +50,9 @@ func writeRepository(o options, suffix string, gates []string) error {
 	tagged := o.image + ":" + version
 	for name, content := range files {
 		files[name] = bytes.ReplaceAll(content, []byte(tagged), []byte(tagged+suffix))
+		if o.onlyOnServers {
+			files[name] = selectServers(files[name])
+		}
 	}
 	for _, provider := range ownProviders {
 		if err := files.WriteTo(o.repository(provider.label())); err != nil {

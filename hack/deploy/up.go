@@ -13,13 +13,14 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/capk3s/capk3s/internal/existinghosts"
 )
 
 // buildForUp writes the providers' repository, and their image for each platform, to where the plugin in out/bin finds them.
 func buildForUp(out string, platforms []string) error {
-	o := options{directory: filepath.Join(out, existinghosts.BuildDirectory), image: existinghosts.BuildImage}
+	o := options{directory: filepath.Join(out, existinghosts.BuildDirectory), image: existinghosts.BuildImage, onlyOnServers: true}
 	if err := errors.Join(os.RemoveAll(o.directory), os.MkdirAll(o.directory, 0o755)); err != nil {
 		return err
 	}
@@ -37,7 +38,8 @@ func buildForUp(out string, platforms []string) error {
 		hash.Write(binary)
 	}
 	// A different build needs a different tag, because that is how the plugin and the kubelet recognize it.
-	suffix := fmt.Sprintf("-%.6x", hash.Sum(nil))
+	build := existinghosts.Build{Version: version, Committed: commitTime("."), Hash: fmt.Sprintf("%.6x", hash.Sum(nil))}
+	suffix := strings.TrimPrefix(build.Tag(), version)
 	for architecture, binary := range binaries {
 		archive, err := imageArchive(o.image+":"+version+suffix, architecture, binary)
 		if err == nil {
@@ -52,6 +54,23 @@ func buildForUp(out string, platforms []string) error {
 	}
 	// The tag marks the build as complete.
 	return os.WriteFile(filepath.Join(o.directory, existinghosts.BuildTag), []byte(version+suffix+"\n"), 0o600)
+}
+
+// selectServers adds a nodeSelector to a provider's Deployment. Before K3s 1.36, "up" can only patch it after its first Pod was scheduled.
+func selectServers(components []byte) []byte {
+	const field = "\n      serviceAccountName: capi-k3s-"
+	return bytes.ReplaceAll(components, []byte(field), []byte("\n      nodeSelector: {node-role.kubernetes.io/control-plane: \"true\"}"+field))
+}
+
+// commitTime returns the time of a checkout's last commit, or "" without Git. The time of the build would let an old checkout downgrade
+// the providers.
+func commitTime(checkout string) string {
+	printed, _ := exec.Command("git", "-C", checkout, "log", "-1", "--no-show-signature", "--format=%cI").Output() // An empty output is no time.
+	committed, err := time.Parse(time.RFC3339, strings.TrimSpace(string(printed)))
+	if err != nil {
+		return ""
+	}
+	return committed.UTC().Format(existinghosts.CommitTime)
 }
 
 func buildOperator(directory, architecture string) ([]byte, error) {
