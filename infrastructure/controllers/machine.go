@@ -33,6 +33,9 @@ type machineScope struct {
 
 	provisioned bool
 
+	// replaceable is nil unless the machine is a running server.
+	replaceable *metav1.Condition
+
 	// namespaceDeleted is read only for a deleted machine.
 	namespaceDeleted bool
 }
@@ -95,6 +98,9 @@ func (p *Provider) readMachine(ctx context.Context, key client.ObjectKey) (*mach
 		s.provisioned = true
 	}
 	s.host, err = find(ctx, reader, key.Namespace, machine.Spec.Host, &infrav1.KThreesSSHHost{})
+	if err == nil && !deleted {
+		s.replaceable, err = p.readReplaceable(ctx, s)
+	}
 	return s, err
 }
 
@@ -181,6 +187,9 @@ func (s *machineScope) updateStatus() {
 	setPaused(s.machine, metav1.ConditionFalse, clusterv1.NotPausedReason)
 	if s.provisioned {
 		status.Initialization.Provisioned = new(true)
+	}
+	if s.replaceable != nil {
+		conditions.Set(s.machine, *s.replaceable)
 	}
 	// The control plane finds an etcd member by its address, so a stale machine must not report that of its successor.
 	if s.claimRead() {

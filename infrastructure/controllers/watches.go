@@ -24,11 +24,11 @@ func related(kind, name string) string { return kind + "/" + name }
 
 func relatedObjects(object client.Object) []string {
 	machine := object.(*infrav1.KThreesSSHMachine)
-	return []string{
+	return append(relatedToReplacement(machine),
 		related(clusterv1.ClusterKind, machine.Labels[clusterv1.ClusterNameLabel]),
 		related("Machine", ownerName(machine)),
 		related(infrav1.HostKind, machine.Spec.Host),
-	}
+	)
 }
 
 // SetupWithManager adds the controllers.
@@ -36,7 +36,8 @@ func (p *Provider) SetupWithManager(ctx context.Context, mgr ctrl.Manager, optio
 	if err := mgr.GetFieldIndexer().IndexField(ctx, &infrav1.KThreesSSHMachine{}, relatedIndex, relatedObjects); err != nil {
 		return fmt.Errorf("indexing the KThreesSSHMachines: %w", err)
 	}
-	err := mgr.GetFieldIndexer().IndexField(ctx, &infrav1.KThreesSSHHost{}, secretIndex, secretNameOf)
+	err := errors.Join(mgr.GetFieldIndexer().IndexField(ctx, &infrav1.KThreesSSHHost{}, secretIndex, secretNameOf),
+		mgr.GetFieldIndexer().IndexField(ctx, &infrav1.KThreesSSHHost{}, spareIndex, poolOfSpare))
 	if err != nil {
 		return fmt.Errorf("indexing the KThreesSSHHosts: %w", err)
 	}
@@ -55,6 +56,8 @@ func (p *Provider) SetupWithManager(ctx context.Context, mgr ctrl.Manager, optio
 		WatchesRawSource(p.secrets.source(&handler.EnqueueRequestForObject{}))
 	machines := ctrl.NewControllerManagedBy(mgr).For(&infrav1.KThreesSSHMachine{}).
 		Watches(&infrav1.KThreesSSHHost{}, p.enqueueMachines(infrav1.HostKind)).
+		Watches(&infrav1.KThreesSSHHost{}, handler.EnqueueRequestsFromMapFunc(p.singleServers)).
+		Watches(&infrav1.KThreesSSHMachine{}, handler.EnqueueRequestsFromMapFunc(p.otherServers)).
 		Watches(&clusterv1.Machine{}, p.enqueueMachines("Machine")).
 		Watches(&clusterv1.Cluster{}, p.enqueueMachines(clusterv1.ClusterKind))
 	return errors.Join(complete(hosts, p.reconcileHost), complete(machines, p.reconcileMachine), complete(secrets, p.reconcileSecret))
@@ -93,6 +96,18 @@ func (p *Provider) enqueueMachines(kind string) handler.EventHandler {
 		}
 		return requests
 	})
+}
+
+// requestsFor returns the requests for the machines with a value of [relatedIndex].
+func (p *Provider) requestsFor(ctx context.Context, kind, namespace, name string) (requests []ctrl.Request) {
+	list := &infrav1.KThreesSSHMachineList{}
+	if err := p.Client.List(ctx, list, client.InNamespace(namespace), client.MatchingFields{relatedIndex: related(kind, name)}); err != nil {
+		ctrl.LoggerFrom(ctx).Error(err, "Failed to list the KThreesSSHMachines")
+	}
+	for i := range list.Items {
+		requests = append(requests, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(&list.Items[i])})
+	}
+	return requests
 }
 
 // machinesOf returns the machines that depend on an object. For a host, they include those that have no host yet.
