@@ -126,15 +126,7 @@ func (r *run) writeBackup(ctx context.Context) error {
 
 // warnOfRepairs names the command for each problem that a backup leaves as it is.
 func (r *run) warnOfRepairs(ctx context.Context, b *blueprint, live *liveCluster) {
-	switch found, err := r.readInstallation(ctx); {
-	case err != nil:
-		r.progress.warn("the providers could not be checked: %v", err)
-	case found.missing() != "":
-		r.progress.warn("the provider %s is not installed. To install it, run: %s", found.missing(), r.commandWithHosts(b))
-	case found.unavailable("") != "":
-		r.progress.warn("the Deployment %s has no ready Pod. To find the cause, run: %s", found.unavailable(""),
-			r.client.Kubectl("get", "pods", "--all-namespaces"))
-	}
+	r.warnOfProviders(ctx, b)
 	for i := range live.machines.Items {
 		if machine := &live.machines.Items[i]; !conditions.IsTrue(machine, clusterv1.MachineReadyCondition) {
 			r.progress.warn("Machine %s is not ready. To find the cause, run: %s", machine.Name, live.Command("status"))

@@ -144,6 +144,14 @@ install_import() {
 	[ -z "$(ls -A /etc/cluster-api/k3s 2>/dev/null)" ] || [ ! -e "$state/settings" ] || sh "$own/import.sh"
 }
 
+# find_image PATH reports whether K3s has an image, or gets it with the next bootstrap. It changes nothing.
+find_image() {
+	read_settings
+	[ -e "$1" ] && [ -e "$own/import.sh" ] || return 0
+	[ ! -e /etc/cluster-api/k3s/done ] || [ -e "$data/agent/images/capk3s-${1##*/}" ] || return 0
+	report found
+}
+
 # each_service SYSTEMD-FUNCTION OPENRC-FUNCTION accepts a service that a running cleanup removes meanwhile.
 each_service() {
 	for service in k3s k3s-agent; do

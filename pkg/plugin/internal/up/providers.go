@@ -12,11 +12,8 @@ import (
 	"slices"
 	"strings"
 
-	appsv1 "k8s.io/api/apps/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	clusterctlv1 "sigs.k8s.io/cluster-api/cmd/clusterctl/api/v1alpha3"
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/capk3s/capk3s/config"
@@ -32,6 +29,8 @@ const importCommand = "[ ! -e " + ownDirectory + "/import.sh ] || sh " + ownDire
 
 // ownProviders are the flags of clusterctl for this project's providers. With the suffix -k3s, they are the providers' labels.
 var ownProviders = []string{"bootstrap", "control-plane", "infrastructure"}
+
+const fieldOwner = client.FieldOwner("clusterctl-k3s")
 
 // besidePlugin returns a path relative to the directory of the running binary, or "" if it does not exist.
 func besidePlugin(path ...string) string {
@@ -116,6 +115,9 @@ func (r *run) checkToolsForRecovery(ctx context.Context, first *host) error {
 	return nil
 }
 
+// imageFile returns the path of a build's image on a host.
+func imageFile(tag string) string { return ownDirectory + "/images/" + tag + ".tar.gz" }
+
 func (r *run) provideImage(ctx context.Context, h *host) error {
 	if !r.usesBuild() {
 		return nil
@@ -125,134 +127,11 @@ func (r *run) provideImage(ctx context.Context, h *host) error {
 		return err
 	}
 	announce := func() { r.progress.say(h.name, "Copying the providers' image") }
-	if err := h.copyFile(ctx, r.archiveFor(h), ownDirectory+"/images/"+tag+".tar.gz", announce); err != nil {
+	if err := h.copyFile(ctx, r.archiveFor(h), imageFile(tag), announce); err != nil {
 		return err
 	}
 	_, err = h.call(ctx, "install_import")
 	return err
-}
-
-// installation is the state of the providers in the cluster.
-type installation struct {
-	// listed has the labels of the providers in clusterctl's inventory, to which it adds each provider last.
-	listed      []string
-	deployments []appsv1.Deployment
-}
-
-func (r *run) readInstallation(ctx context.Context) (found installation, _ error) {
-	inventory := &metav1.PartialObjectMetadataList{}
-	inventory.SetGroupVersionKind(clusterctlv1.GroupVersion.WithKind("ProviderList"))
-	if err := r.client.List(ctx, inventory); err != nil && !meta.IsNoMatchError(err) {
-		return found, err
-	}
-	for _, provider := range inventory.Items {
-		found.listed = append(found.listed, provider.Name)
-	}
-	deployments := &appsv1.DeploymentList{}
-	err := r.client.List(ctx, deployments, client.HasLabels{clusterctlv1.ClusterctlLabel})
-	found.deployments = deployments.Items
-	return found, err
-}
-
-// deployment returns nil if the provider has none.
-func (i installation) deployment(provider string) *appsv1.Deployment {
-	for n := range i.deployments {
-		if d := &i.deployments[n]; d.Labels[clusterv1.ProviderNameLabel] == provider {
-			return d
-		}
-	}
-	return nil
-}
-
-// clusterctlCommands returns the commands that install the missing providers, and that bring those from an earlier "make up" to this
-// build. own is the value of a provider's flag, and image is empty without a build.
-func (i installation) clusterctlCommands(own, image string) (commands [][]string) {
-	var missing, outdated []string
-	if !slices.Contains(i.listed, "cluster-api") {
-		missing = append(missing, "--core=cluster-api:"+clusterAPIVersion)
-	}
-	for _, flag := range ownProviders {
-		// An interrupted upgrade leaves no Deployment.
-		running := existinghosts.BuildImage + ":"
-		if d := i.deployment(flag + "-k3s"); d != nil {
-			running = d.Spec.Template.Spec.Containers[0].Image
-		}
-		switch {
-		case !slices.Contains(i.listed, flag+"-k3s"):
-			missing = append(missing, "--"+flag+"="+own)
-		case image != "" && running != image && strings.HasPrefix(running, existinghosts.BuildImage+":"):
-			outdated = append(outdated, "--"+flag+"="+own)
-		}
-	}
-	if len(missing) > 0 {
-		commands = append(commands, append([]string{"init"}, missing...))
-	}
-	if len(outdated) > 0 {
-		commands = append(commands, append([]string{"upgrade", "apply"}, outdated...))
-	}
-	return commands
-}
-
-// missing returns the name of a provider that is not in the inventory, or "".
-func (i installation) missing() string {
-	for _, provider := range []string{"cluster-api", "bootstrap-k3s", target.ControlPlaneProvider, "infrastructure-k3s"} {
-		if !slices.Contains(i.listed, provider) {
-			return provider
-		}
-	}
-	return ""
-}
-
-// unavailable returns the name of a Deployment with the prefix that has no ready Pod, or "".
-func (i installation) unavailable(prefix string) string {
-	for n := range i.deployments {
-		if d := &i.deployments[n]; strings.HasPrefix(d.Name, prefix) && d.Status.AvailableReplicas == 0 {
-			return d.Name
-		}
-	}
-	return ""
-}
-
-func (r *run) awaitDeployments(ctx context.Context, state, prefix string) (found installation, err error) {
-	err = r.await(ctx, state, func() (err error) {
-		if found, err = r.readInstallation(ctx); err == nil && found.unavailable(prefix) != "" {
-			return fmt.Errorf("the Deployment %s has no ready Pod", found.unavailable(prefix))
-		}
-		return err
-	})
-	return found, err
-}
-
-// installProviders installs cert-manager, Cluster API and the K3s providers with clusterctl.
-func (r *run) installProviders(ctx context.Context) error {
-	found, err := r.awaitDeployments(ctx, "Checking the providers", "cert-manager")
-	if err != nil {
-		return err
-	}
-	own, image, flags := "k3s:"+r.release, "", []string{"--kubeconfig=" + r.kubeconfigFile()}
-	if r.usesBuild() {
-		tag, err := r.buildTag()
-		if err != nil {
-			return err
-		}
-		own = "k3s:" + tag[:max(0, strings.LastIndex(tag, "-"))]
-		image = existinghosts.BuildImage + ":" + tag
-		flags = append(flags, "--config="+filepath.Join(r.build, existinghosts.BuildConfig))
-	}
-	for _, command := range found.clusterctlCommands(own, image) {
-		state := "Installing cert-manager, Cluster API and the K3s providers"
-		if command[0] == "upgrade" {
-			state = "Upgrading the K3s providers to this build"
-		}
-		r.progress.say(r.name, "%s", state)
-		if err := r.clusterctl(ctx, append(command, flags...)...); err != nil {
-			return err
-		}
-	}
-	if _, err := r.awaitDeployments(ctx, "Waiting for the providers", ""); err != nil {
-		return err
-	}
-	return r.await(ctx, "Protecting the cluster from its own deletion", func() error { return r.applyPolicy(ctx) })
 }
 
 // applyPolicy applies the policy of a cluster that manages itself.
@@ -264,9 +143,25 @@ func (r *run) applyPolicy(ctx context.Context) error {
 	}
 	policy, err := decodeSet(set)
 	for i := range policy {
-		err = cmp.Or(err, r.client.Apply(ctx, client.ApplyConfigurationFromUnstructured(&policy[i]), client.FieldOwner("clusterctl-k3s"), client.ForceOwnership))
+		err = cmp.Or(err, r.applyIfChanged(ctx, &policy[i]))
 	}
 	return err
+}
+
+// applyIfChanged applies an object unless a dry run shows that it would stay as it is.
+func (r *run) applyIfChanged(ctx context.Context, object *unstructured.Unstructured) error {
+	current, result := object.DeepCopy(), object.DeepCopy()
+	err := r.client.Get(ctx, client.ObjectKeyFromObject(object), current)
+	if err == nil {
+		err = r.client.Apply(ctx, client.ApplyConfigurationFromUnstructured(result), fieldOwner, client.ForceOwnership, client.DryRunAll)
+		if err == nil && equality.Semantic.DeepEqual(current.Object["spec"], result.Object["spec"]) {
+			return nil
+		}
+	}
+	if client.IgnoreNotFound(err) != nil {
+		return err
+	}
+	return r.client.Apply(ctx, client.ApplyConfigurationFromUnstructured(object), fieldOwner, client.ForceOwnership)
 }
 
 // registerExtension lets Cluster API update a new cluster's workers in place. A recovered cluster keeps its own choice.

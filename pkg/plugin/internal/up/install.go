@@ -1,0 +1,215 @@
+package up
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/capk3s/capk3s/internal/existinghosts"
+)
+
+// installProviders installs, repairs or upgrades cert-manager, Cluster API and the K3s providers with clusterctl, and keeps them on the
+// servers.
+func (r *run) installProviders(ctx context.Context) error {
+	var found installation
+	var servers serverPool
+	err := r.await(ctx, "Checking the providers", func() (err error) {
+		if err = r.checkNamespaces(ctx); err != nil {
+			return err
+		}
+		if servers, err = r.readServerPool(ctx); err != nil {
+			return err
+		}
+		found, err = r.readInstallation(ctx)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	wanted, err := r.selectImage(ctx, found, servers)
+	if err != nil {
+		return err
+	}
+	placement, err := r.startPlacement(ctx, servers)
+	if err != nil {
+		return err
+	}
+	stop := r.keepPlacing(ctx, placement)
+	err = r.runInstallation(ctx, found, wanted)
+	stop()
+	if err != nil {
+		return err
+	}
+	err = r.await(ctx, "Waiting for the providers", func() (err error) {
+		if found, err = r.place(ctx, placement); err != nil {
+			return err
+		}
+		return r.checkRolledOut(found.active())
+	})
+	if err != nil {
+		return err
+	}
+	r.warnOfCertManager(found)
+	return r.await(ctx, "Protecting the cluster from its own deletion", func() error { return r.applyPolicy(ctx) })
+}
+
+// runInstallation adds what clusterctl's inventory lacks, and then reinstalls what is damaged or outdated. Only "upgrade apply" can do
+// the latter, because "init" skips a provider that is listed, and a cert-manager whose webhook works or has no configuration.
+func (r *run) runInstallation(ctx context.Context, found installation, wanted existinghosts.Build) error {
+	flags := []string{"--kubeconfig=" + r.kubeconfigFile()}
+	if r.build != "" && !isRelease(cmp.Or(wanted.Version, found.newest().Version)) {
+		flags = append(flags, "--config="+filepath.Join(r.build, existinghosts.BuildConfig))
+	}
+	if arguments := found.initArguments(wanted); arguments != nil {
+		if err := r.awaitCertManager(ctx); err != nil {
+			return err
+		}
+		state := "Installing cert-manager, Cluster API and the K3s providers"
+		if len(found.versions) > 0 {
+			state = "Installing " + strings.Join(found.uninstalled(), ", ")
+		}
+		r.progress.say(r.name, "%s", state)
+		if err := r.clusterctl(ctx, append(arguments, flags...)...); err != nil {
+			return err
+		}
+		err := r.await(ctx, state, func() (err error) {
+			found, err = r.readInstallation(ctx)
+			return err
+		})
+		if err != nil {
+			return err
+		}
+	}
+	arguments := found.upgradeArguments(wanted)
+	if arguments == nil {
+		return nil
+	}
+	if found.usersCertManager != nil {
+		if err := r.checkAdoption(ctx); err != nil {
+			return err
+		}
+	}
+	if err := r.awaitCertManager(ctx); err != nil {
+		return err
+	}
+	if slices.ContainsFunc(k3sProviders, func(provider string) bool { return found.isOutdated(provider, wanted) }) {
+		r.progress.say(r.name, "Upgrading the K3s providers to this build")
+	} else {
+		r.progress.say(r.name, "Reinstalling %s", strings.Join(found.damaged(), ", "))
+	}
+	return r.clusterctl(ctx, append(arguments, flags...)...)
+}
+
+// providerFlag returns clusterctl's flag for a provider. wanted is the version of the K3s providers. Cluster API keeps its version.
+func (i installation) providerFlag(provider string, wanted existinghosts.Build) string {
+	if provider == coreProvider {
+		return "--core=" + coreProvider + ":" + cmp.Or(i.versions[coreProvider], clusterAPIVersion)
+	}
+	return "--" + strings.TrimSuffix(provider, "-k3s") + "=k3s:" + wanted.Version
+}
+
+// uninstalled returns the components for "clusterctl init".
+func (i installation) uninstalled() (components []string) {
+	if i.usersCertManager == nil && !i.hasDeploymentNamed(certManagerWebhook) {
+		components = append(components, certManager)
+	}
+	return append(components, slices.DeleteFunc(slices.Clone(allProviders), i.isListed)...)
+}
+
+// initArguments returns nil if there is nothing to install.
+func (i installation) initArguments(wanted existinghosts.Build) []string {
+	if len(i.uninstalled()) == 0 {
+		return nil
+	}
+	arguments := []string{"init"}
+	for _, provider := range allProviders {
+		switch {
+		case !i.isListed(provider):
+			arguments = append(arguments, i.providerFlag(provider, wanted))
+		case provider != coreProvider && provider != infrastructureProvider:
+			// Without Cluster API in the inventory, an omitted flag selects the kubeadm provider.
+			arguments = append(arguments, "--"+strings.TrimSuffix(provider, "-k3s")+"=-")
+		}
+	}
+	return arguments
+}
+
+// isOutdated reports whether a provider has a different image from "make up" than the wanted one. No other image is ever replaced.
+func (i installation) isOutdated(provider string, wanted existinghosts.Build) bool {
+	running := i.build(provider)
+	return wanted.Hash != "" && running.Hash != "" && running != wanted
+}
+
+// damaged returns the components that only "clusterctl upgrade apply" restores.
+func (i installation) damaged() (components []string) {
+	if !i.isComplete(certManager) {
+		components = append(components, certManager)
+	}
+	for _, provider := range allProviders {
+		if i.isListed(provider) && i.needsRepair(provider) {
+			components = append(components, provider)
+		}
+	}
+	return components
+}
+
+// upgradeArguments returns nil if there is nothing to reinstall.
+func (i installation) upgradeArguments(wanted existinghosts.Build) []string {
+	var flags []string
+	damaged := i.damaged()
+	for _, provider := range allProviders {
+		if slices.Contains(damaged, provider) || i.isOutdated(provider, wanted) {
+			flags = append(flags, i.providerFlag(provider, wanted))
+		}
+	}
+	// clusterctl restores cert-manager only together with a provider. Cluster API needs no image from this computer.
+	if len(flags) == 0 && len(damaged) > 0 && i.isListed(coreProvider) {
+		flags = append(flags, i.providerFlag(coreProvider, wanted))
+	}
+	if len(flags) == 0 {
+		return nil
+	}
+	return append([]string{"upgrade", "apply"}, flags...)
+}
+
+// warnOfCertManager reports a cert-manager that installProviders has left unusable.
+func (r *run) warnOfCertManager(found installation) {
+	switch users := found.usersCertManager; {
+	case users != nil && len(users.deployments) == 0:
+		r.progress.warn("%v", errUsersCertManagerGone)
+	case found.missing() == certManager:
+		r.progress.warn("cert-manager is incomplete, and clusterctl has not reinstalled it, possibly because its version is newer than clusterctl's. " +
+			"Apply the manifest of that version again")
+	}
+}
+
+// warnOfProviders names the command for each problem that installProviders would correct. It changes nothing.
+func (r *run) warnOfProviders(ctx context.Context, b *blueprint) {
+	found, err := r.readInstallation(ctx)
+	if err != nil {
+		r.progress.warn("the providers could not be checked: %v", err)
+		return
+	}
+	switch d := unavailable(found.active()); {
+	case found.missing() != "":
+		r.progress.warn("%s is not installed completely. To install it, run: %s", describeComponent(found.missing()), r.commandWithHosts(b))
+	case d != nil && isScaledToZero(d) && componentOf(d) != certManager:
+		r.progress.warn("the Deployment %s has no ready Pod, because it is scaled to zero. To reinstall it, run: %s", d.Name, r.commandWithHosts(b))
+	case d != nil:
+		r.progress.warn("the Deployment %s has no ready Pod. To find the cause, run: %s", d.Name, r.describeCommand(d))
+	}
+	if found.usersCertManager != nil {
+		r.warnOfCertManager(found)
+	}
+	r.warnOfPlacement(ctx, b, found)
+}
+
+func describeComponent(component string) string {
+	if component == certManager {
+		return component
+	}
+	return fmt.Sprint("the provider ", component)
+}

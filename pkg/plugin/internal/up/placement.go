@@ -1,0 +1,243 @@
+package up
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"strings"
+	"sync"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/validation"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/pkg/k3s"
+)
+
+// The components can read the cluster's keys, so they run only on servers. They must also leave a dead server quickly:
+//
+//  1. Kubernetes marks its Node as unreachable after 50 seconds, or after 75 if kube-controller-manager needs a new leader.
+//  2. The Pods are evicted at once, instead of five minutes later. A Node that is only not ready, as in a restart of K3s, keeps them.
+//  3. Each new Pod waits for the Lease of its predecessor to expire.
+//
+// Second replicas would save only the last step, and would need memory on every host.
+
+// serverLabel is set by each K3s server. NodeRestriction refuses it to a kubelet, and the cluster's policy to a K3s agent.
+const serverLabel = "node-role.kubernetes.io/control-plane"
+
+// leaveDeadHost replaces the toleration of five minutes that the API server gives each Pod.
+var leaveDeadHost = corev1.Toleration{
+	Key: corev1.TaintNodeUnreachable, Operator: corev1.TolerationOpExists, Effect: corev1.TaintEffectNoExecute, TolerationSeconds: new(int64(0)),
+}
+
+const (
+	leaseDurationFlag = "--leader-elect-lease-duration"
+	renewDeadlineFlag = "--leader-elect-renew-deadline"
+)
+
+// shortLease still outlasts an election of etcd, and the deadline of kube-controller-manager, after which K3s itself exits.
+var shortLease = []string{leaseDurationFlag + "=20s", renewDeadlineFlag + "=15s"}
+
+// placement is the settings that "up" adds to the components' Deployments. It keeps a toleration or a flag that the user has set instead.
+type placement struct {
+	tolerations []corev1.Toleration
+
+	// hasSeveralServers selects shortLease. On a single server, the default Lease lets the providers survive a restart of K3s.
+	hasSeveralServers bool
+}
+
+// readPlacement uses the cluster's spec, or the backup's until the cluster has one. A server keeps its taints when that spec changes, so the
+// servers' own KThreesConfigs count too.
+func (r *run) readPlacement(ctx context.Context, b *blueprint, serverHosts int) (placement, error) {
+	controlPlane := &controlplanev1.KThreesControlPlane{}
+	if err := r.client.Get(ctx, client.ObjectKeyFromObject(b.controlPlane), controlPlane); ignoreAbsent(err) != nil {
+		return placement{}, err
+	} else if err != nil {
+		controlPlane = b.controlPlane
+	}
+	list := &unstructured.UnstructuredList{}
+	list.SetGroupVersionKind(bootstrapv1.GroupVersion.WithKind(bootstrapv1.KThreesConfigKind + "List"))
+	err := r.client.List(ctx, list, client.InNamespace(b.cluster.Namespace),
+		client.MatchingLabels{clusterv1.ClusterNameLabel: r.name, clusterv1.MachineControlPlaneLabel: ""})
+	if ignoreAbsent(err) != nil {
+		return placement{}, err
+	}
+	configs, err := decodeAll[bootstrapv1.KThreesConfig](list.Items)
+	keys := taintKeys(&controlPlane.Spec.KThreesConfigSpec)
+	for _, taint := range controlPlane.Spec.MachineTemplate.Spec.Taints {
+		keys = append(keys, taint.Key)
+	}
+	for _, config := range configs {
+		keys = append(keys, taintKeys(&config.Spec)...)
+	}
+	return newPlacement(keys, max(serversFor(serverHosts), int(ptr.Deref(controlPlane.Spec.Replicas, 1)))), err
+}
+
+// taintKeys returns the keys of the taints that a server registers with.
+func taintKeys(spec *bootstrapv1.KThreesConfigSpec) (keys []string) {
+	config, err := k3s.ServerConfig(k3s.Server{}, spec)
+	if err != nil {
+		config = k3s.Config{"node-taint": spec.AgentConfig.NodeTaints}
+	}
+	config = config.WithDropIns(spec)
+	lists := slices.Clone(config.Strings("node-taint"))
+	for _, argument := range config.Strings("kubelet-arg") {
+		if flag, value, _ := strings.Cut(argument, "="); strings.Trim(flag, "+-") == "register-with-taints" {
+			lists = append(lists, value)
+		}
+	}
+	var kubelet struct{ RegisterWithTaints []corev1.Taint }
+	_ = json.Unmarshal(spec.AgentConfig.KubeletConfiguration.Raw, &kubelet) // The field is optional, and SpecValid reports an invalid one.
+	for _, taint := range kubelet.RegisterWithTaints {
+		lists = append(lists, taint.Key)
+	}
+	for taint := range strings.SplitSeq(strings.Join(lists, ","), ",") {
+		key, _, _ := strings.Cut(strings.ReplaceAll(taint, "=", ":"), ":")
+		keys = append(keys, strings.TrimSpace(key))
+	}
+	return keys
+}
+
+func newPlacement(taintKeys []string, servers int) placement {
+	p := placement{tolerations: []corev1.Toleration{leaveDeadHost}, hasSeveralServers: servers > 1}
+	for _, key := range slices.Compact(slices.Sorted(slices.Values(taintKeys))) {
+		// An empty key would tolerate every taint. Kubernetes' own taints say that a Node cannot run a Pod.
+		isValid := len(validation.IsQualifiedName(key)) == 0
+		if isValid && key != recoveryTaint && !strings.HasPrefix(key, "node.kubernetes.io/") {
+			p.tolerations = append(p.tolerations, corev1.Toleration{Key: key, Operator: corev1.TolerationOpExists})
+		}
+	}
+	return p
+}
+
+// applyTo changes a Deployment, and reports whether it lacked a setting. [placement.mutations] does the same in CEL.
+func (p placement) applyTo(d *appsv1.Deployment) (changed bool) {
+	pod := &d.Spec.Template.Spec
+	before := pod.DeepCopy()
+	if pod.NodeSelector == nil {
+		pod.NodeSelector = map[string]string{}
+	}
+	pod.NodeSelector[serverLabel] = "true"
+	for _, wanted := range p.tolerations {
+		covers := func(t corev1.Toleration) bool {
+			return t.Key == wanted.Key && (t.Effect == "" || t.Effect == wanted.Effect)
+		}
+		if !slices.ContainsFunc(pod.Tolerations, covers) {
+			pod.Tolerations = append(pod.Tolerations, wanted)
+		}
+	}
+	manager := &pod.Containers[0]
+	setsLease := func(arg string) bool {
+		return strings.HasPrefix(arg, leaseDurationFlag) || strings.HasPrefix(arg, renewDeadlineFlag)
+	}
+	if p.hasSeveralServers && slices.Contains(k3sProviders, componentOf(d)) && !slices.ContainsFunc(manager.Args, setsLease) {
+		manager.Args = append(manager.Args, shortLease...)
+	}
+	return !equality.Semantic.DeepEqual(before, pod)
+}
+
+// startPlacement places the existing Deployments, and has the API server place those that clusterctl creates later.
+func (r *run) startPlacement(ctx context.Context, servers serverPool) (p placement, _ error) {
+	err := r.await(ctx, "Checking the providers", func() (err error) {
+		if p, err = r.readPlacement(ctx, r.blueprint, len(servers.named)+len(servers.unnamed)); err != nil {
+			return err
+		}
+		if err := r.applyPlacementPolicies(ctx, p); err != nil {
+			return err
+		}
+		_, err = r.place(ctx, p)
+		return err
+	})
+	return p, err
+}
+
+// keepPlacing places new Deployments until stop is called, for a K3s without mutating policies. clusterctl waits for cert-manager, which
+// cannot start on a tainted server otherwise.
+func (r *run) keepPlacing(ctx context.Context, p placement) (stop func()) {
+	// stop cancels no request, because client-go would print that.
+	untilStop, cancel := context.WithCancel(ctx)
+	var running sync.WaitGroup
+	running.Go(func() {
+		for pause(untilStop) == nil {
+			_, _ = r.place(ctx, p) // The wait for the providers repeats this until it succeeds.
+		}
+	})
+	return func() {
+		cancel()
+		running.Wait()
+	}
+}
+
+// place patches the Deployments that lack a setting, and returns the state after that.
+func (r *run) place(ctx context.Context, p placement) (installation, error) {
+	found, err := r.readInstallation(ctx)
+	if err != nil {
+		return found, err
+	}
+	for i := range found.deployments {
+		d := &found.deployments[i]
+		if before := d.DeepCopy(); p.applyTo(d) {
+			if err := r.client.Patch(ctx, d, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); err != nil {
+				return found, err
+			}
+		}
+	}
+	return found, r.placeDNS(ctx)
+}
+
+// dnsLabels selects the Pods of CoreDNS. Cluster API exits unless it can resolve the control plane provider's Service when it starts, so
+// they must leave a dead host as quickly. K3s would revert a change of their Deployment.
+var dnsLabels = map[string]string{"k8s-app": "kube-dns"}
+
+// defaultTolerationSeconds is what the API server gives a Pod without a toleration of its own.
+const defaultTolerationSeconds = 300
+
+// placeDNS changes the running Pods, which does not restart them.
+func (r *run) placeDNS(ctx context.Context) error {
+	pods := &corev1.PodList{}
+	if err := r.client.List(ctx, pods, client.InNamespace(metav1.NamespaceSystem), client.MatchingLabels(dnsLabels)); err != nil {
+		return err
+	}
+	for i := range pods.Items {
+		pod := &pods.Items[i]
+		n := slices.IndexFunc(pod.Spec.Tolerations, func(t corev1.Toleration) bool {
+			return t.Key == leaveDeadHost.Key && ptr.Deref(t.TolerationSeconds, 0) == defaultTolerationSeconds
+		})
+		if n < 0 {
+			continue
+		}
+		before := pod.DeepCopy()
+		pod.Spec.Tolerations[n].TolerationSeconds = leaveDeadHost.TolerationSeconds
+		if err := r.client.Patch(ctx, pod, client.MergeFrom(before)); client.IgnoreNotFound(err) != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (r *run) warnOfPlacement(ctx context.Context, b *blueprint, found installation) {
+	p, err := r.readPlacement(ctx, b, 1)
+	if err != nil {
+		r.progress.warn("the providers' placement could not be checked: %v", err)
+		return
+	}
+	for i := range found.deployments {
+		d := &found.deployments[i]
+		problem := "may not leave a dead server in time"
+		if d.Spec.Template.Spec.NodeSelector[serverLabel] == "" {
+			problem = "can run on a worker, which then controls all hosts"
+		}
+		if p.applyTo(d) {
+			r.progress.warn("the Deployment %s %s. To correct that, run: %s", d.Name, problem, r.commandWithHosts(b))
+			return
+		}
+	}
+}

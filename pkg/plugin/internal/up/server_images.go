@@ -1,0 +1,172 @@
+package up
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/internal/existinghosts"
+)
+
+// serverPool has the hosts that can run the providers, now or after a replacement.
+type serverPool struct {
+	// named are the servers of the command. unnamed are the cluster's other servers and spares, and secrets has their logins.
+	named   []*host
+	unnamed []*infrav1.KThreesSSHHost
+	secrets []*corev1.Secret
+
+	// ready lists the provider IDs of the Nodes that are ready.
+	ready []string
+}
+
+// readServerPool reads the live hosts, because kubectl can have added one since the backup.
+func (r *run) readServerPool(ctx context.Context) (serverPool, error) {
+	pool, hosts, nodes := serverPool{named: r.namedServers()}, &infrav1.KThreesSSHHostList{}, &corev1.NodeList{}
+	if err := r.client.List(ctx, hosts, client.InNamespace(r.blueprint.cluster.Namespace)); ignoreAbsent(err) != nil {
+		return pool, err
+	}
+	for i := range hosts.Items {
+		object := &hosts.Items[i]
+		hasLeft := !object.DeletionTimestamp.IsZero() && object.Status.State != infrav1.HostClaimed
+		if object.Spec.Pool != r.blueprint.serverPool() || r.host(object.Name) != nil || hasLeft {
+			continue
+		}
+		secret := &corev1.Secret{}
+		if err := r.client.Get(ctx, client.ObjectKey{Namespace: object.Namespace, Name: object.Spec.SecretName}, secret); client.IgnoreNotFound(err) != nil {
+			return pool, err
+		}
+		pool.unnamed = append(pool.unnamed, object)
+		pool.secrets = append(pool.secrets, secret)
+	}
+	err := r.client.List(ctx, nodes, client.HasLabels{serverLabel})
+	isReady := func(c corev1.NodeCondition) bool {
+		return c.Type == corev1.NodeReady && c.Status == corev1.ConditionTrue
+	}
+	for i := range nodes.Items {
+		if node := &nodes.Items[i]; node.Spec.ProviderID != "" && slices.ContainsFunc(node.Status.Conditions, isReady) {
+			pool.ready = append(pool.ready, node.Spec.ProviderID)
+		}
+	}
+	return pool, err
+}
+
+// selectImage returns the image for the K3s providers that are missing, damaged or outdated. It has only a version for a release. It is
+// the zero value if all of them stay as they are. An upgrade that is not possible is a warning, and such a repair is an error.
+func (r *run) selectImage(ctx context.Context, found installation, servers serverPool) (none existinghosts.Build, _ error) {
+	newest := found.newest()
+	repairs := slices.ContainsFunc(k3sProviders, found.needsRepair)
+	switch {
+	case !repairs && (isRelease(newest.Version) || !r.usesBuild()):
+		return none, nil
+	case isRelease(newest.Version):
+		return newest, nil
+	case !r.usesBuild() && newest != none:
+		return none, errors.New("a K3s provider must be reinstalled, and the providers come from a checkout. Run make up there, and use its out/bin/clusterctl")
+	case !r.usesBuild():
+		return existinghosts.Build{Version: r.release}, r.checkTools(ctx)
+	}
+	tag, err := r.buildTag()
+	if err != nil {
+		return none, err
+	}
+	build := existinghosts.ParseBuild(tag)
+	if build.Compare(newest) < 0 {
+		return none, r.keepNewerBuild(ctx, newest, repairs, servers)
+	}
+	upgrades := slices.ContainsFunc(k3sProviders, func(provider string) bool { return found.isOutdated(provider, build) })
+	if !repairs && !upgrades {
+		return none, nil
+	}
+	switch lack := r.checkUnnamedServers(ctx, servers, tag, repairs); {
+	case lack == nil:
+		return build, nil
+	case repairs:
+		return none, fmt.Errorf("a K3s provider must be reinstalled, but %w", lack)
+	default:
+		r.progress.warn("the K3s providers were not upgraded, because %v", lack)
+		return none, ctx.Err()
+	}
+}
+
+// keepNewerBuild returns an error if the command cannot continue without a downgrade.
+func (r *run) keepNewerBuild(ctx context.Context, newest existinghosts.Build, repairs bool, servers serverPool) error {
+	const advice = "Update the checkout, run make up, and run this command again"
+	state := fmt.Sprintf("the K3s providers have the build %s, which is newer than this one", strings.TrimSuffix(newest.Tag(), "-"))
+	if repairs {
+		return fmt.Errorf("%s, and one of them must be reinstalled. %s", state, advice)
+	}
+	var lacking []string
+	for i, err := range errorsOnEach(servers.named, func(h *host) error { return h.checkImage(ctx, newest.Tag()) }) {
+		if err != nil {
+			lacking = append(lacking, servers.named[i].name)
+		}
+	}
+	_, first := r.first()
+	recovers := r.mode == recovery || r.mode == resumedRecovery
+	switch {
+	case recovers && slices.Contains(lacking, first.name):
+		return fmt.Errorf("%s, and host %s lacks that image. %s", state, first.name, advice)
+	case len(lacking) > 0:
+		r.progress.warn("%s. They keep it, and cannot run on %s. %s", state, strings.Join(lacking, ", "), advice)
+	default:
+		r.progress.warn("%s. They keep it", state)
+	}
+	return ctx.Err()
+}
+
+var errNoImage = errors.New("the host lacks the image")
+
+// checkImage returns errNoImage if the providers could not start on the host with a build.
+func (h *host) checkImage(ctx context.Context, tag string) error {
+	reported, err := h.call(ctx, "find_image", imageFile(tag))
+	if err == nil && !reported.has("found") {
+		return errNoImage
+	}
+	return err
+}
+
+// checkUnnamedServers returns an error unless the servers that the command does not name have a build. A repair ignores an unreachable
+// host without a ready Node, because only the providers can remove such a server.
+func (r *run) checkUnnamedServers(ctx context.Context, servers serverPool, tag string, repairs bool) error {
+	live := *r.blueprint
+	live.secrets = servers.secrets
+	live.hosts = nil
+	var hosts []*host
+	failures := map[string]error{}
+	for _, object := range servers.unnamed {
+		h, err := r.hostOf(&live, object)
+		if failures[object.Name] = err; err == nil {
+			hosts = append(hosts, h)
+		}
+	}
+	for i, err := range errorsOnEach(hosts, func(h *host) error {
+		defer h.disconnect()
+		return h.checkImage(ctx, tag)
+	}) {
+		failures[hosts[i].name] = err
+	}
+	var problems []string
+	ifLost := ""
+	for _, object := range servers.unnamed {
+		switch err := failures[object.Name]; {
+		case errors.Is(err, errNoImage):
+			problems = append(problems, "host "+object.Name+" lacks the image of this build")
+		case err == nil, repairs && !slices.Contains(servers.ready, object.Status.ProviderID):
+			continue
+		default:
+			problems = append(problems, fmt.Sprintf("host %s could not be checked for the image of this build (%v)", object.Name, err))
+			ifLost = "If a host is lost, delete its Machine and its KThreesSSHHost. "
+		}
+		live.hosts = append(live.hosts, object)
+	}
+	if len(problems) == 0 {
+		return nil
+	}
+	return fmt.Errorf("%s. %sTo copy the image, run: %s", strings.Join(problems, ", and "), ifLost, r.commandWithHosts(&live))
+}
