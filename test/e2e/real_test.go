@@ -44,6 +44,7 @@ func TestReal(t *testing.T) {
 	t.Run("up-one", s.testUpOnOneHost)
 	t.Run("up-three", s.testUpOnThreeHosts)
 	t.Run("up-runbooks", s.testUpRunbooks)
+	t.Run("up-dead-host", s.testUpWithDeadHost)
 	t.Run("up-previous", s.testUpAfterPreviousRelease)
 	t.Run("encryption", s.testEncryption)
 	t.Run("k0smotron", s.testK0smotron)

@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/capk3s/capk3s/internal/existinghosts"
 	"github.com/capk3s/capk3s/test/environment"
 )
 
@@ -188,6 +189,9 @@ kill -s KILL -- -$!`)
 	c.scenario(t, "the guards", func() {
 		assert.Contains(c.t, c.run("! kubectl delete cluster lab"), "manages itself")
 		assert.Contains(c.t, c.run("! kubectl delete kthreescontrolplanes --all"), "manages itself")
+		c.awaitReplaceable(&c.servers()[0], existinghosts.EndpointAddressReason)
+		assert.Contains(c.t, c.run("! kubectl delete machines --all"), "is the control plane endpoint")
+		assert.Contains(c.t, c.run("! kubectl delete namespace capi-system"), "manages itself")
 		assert.Contains(c.t, c.run("! "+up+" --snapshot lab-*.snapshot.age --erase-hosts"), "a server responds")
 	})
 	c.scenario(t, "a backup from cron while the providers are stopped", c.testScheduledBackup)
@@ -207,9 +211,6 @@ kill -s KILL -- -$!`)
 	})
 	c.scenario(t, "a failed restore and its cancellation", func() { c.testCanceledRecovery(want) })
 	c.scenario(t, "recovery from a file on the same host", func() {
-		// The providers of the snapshot run on the worker.
-		c.run(`kubectl cordon --selector=node-role.kubernetes.io/etcd; kubectl delete pods --all-namespaces --selector=cluster.x-k8s.io/provider
-kubectl wait deployments --all-namespaces --selector=cluster.x-k8s.io/provider --for=condition=Available --timeout=5m`)
 		c.mark("kept")
 		c.run(saveAs("webhook.yaml", deadWebhook) + "kubectl apply -f webhook.yaml")
 		c.runOn("host-1", "k3s etcd-snapshot save --name=manual --etcd-snapshot-compress")
