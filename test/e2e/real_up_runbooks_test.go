@@ -330,6 +330,7 @@ func (c *runbookCluster) replaceSSHKey() {
 func (c *runbookCluster) readmitDeadHost() {
 	const up = "clusterctl k3s up lab --servers pi2"
 	c.reboot("host-2")
+	c.runOn("host-2", "until systemctl is-active ssh; do sleep 0.2; done")
 	c.readdress("pi2", "192.0.2.12", "192.0.2.18")
 	assert.Contains(c.t, c.follow("if "+up+"; then exit 1; fi"), "#free-a-host")
 	c.runOn("host-2", steps(c.t, "ssh.md", "Free a host")[0])
