@@ -44,6 +44,9 @@ func (w *Writer) Event(machine, eventType, reason, action, format string, args .
 // an error, because a request that returned an error may still have succeeded. [Writer.DeleteUnclaimed] deletes any leftovers
 // later.
 func (w *Writer) Create(ctx context.Context, c *Creation, name string, network clusternetwork.Network) error {
+	if err := w.keepLastServersUndrained(ctx); err != nil {
+		return err
+	}
 	infra, err := w.createInfraMachine(ctx, name)
 	if err != nil {
 		return err
@@ -77,6 +80,27 @@ func (w *Writer) Create(ctx context.Context, c *Creation, name string, network c
 		return err
 	}
 	w.Written(machine.ResourceVersion)
+	return nil
+}
+
+// keepLastServersUndrained excludes the held Machines from the drain if no other server exists. Cluster API skips that drain only if it
+// sees the deletion before the replacement's Machine. In a cluster that manages itself, the drain would stop the providers for good.
+func (w *Writer) keepLastServersUndrained(ctx context.Context) error {
+	if len(w.Active()) > 0 {
+		return nil
+	}
+	for _, machine := range w.Deleting().Filter(etcd.HasHook) {
+		if metav1.HasAnnotation(machine.ObjectMeta, clusterv1.ExcludeNodeDrainingAnnotation) {
+			continue
+		}
+		changed := machine.DeepCopy()
+		metav1.SetMetaDataAnnotation(&changed.ObjectMeta, clusterv1.ExcludeNodeDrainingAnnotation, "")
+		// Without a drain, no volume is detached.
+		metav1.SetMetaDataAnnotation(&changed.ObjectMeta, clusterv1.ExcludeWaitForNodeVolumeDetachAnnotation, "")
+		if err := w.Client.Patch(ctx, changed, client.MergeFrom(machine)); client.IgnoreNotFound(err) != nil {
+			return fmt.Errorf("excluding Machine %s from the drain: %w", machine.Name, err)
+		}
+	}
 	return nil
 }
 

@@ -6,8 +6,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/reference"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -36,5 +39,18 @@ func TestSharesNodeWithRestoredServer_MatchesTheNodeNameInTheMemberName(t *testi
 	d.Etcd.Members = []k3s.Member{{Name: "m1-0123abcd"}}
 	for name, want := range map[string]bool{"m0": false, "m1": true, "restored": false} {
 		assert.Equal(t, want, d.sharesNodeWithRestoredServer(d.Machines[name]), name)
+	}
+}
+
+func TestKeepLastServersUndrained_AppliesOnlyIfNoOtherServerExists(t *testing.T) {
+	for servers, excluded := range map[int]bool{1: true, 3: false} {
+		w := &Writer{Desired: *newDesired(servers)}
+		deleted := w.Machines["m0"]
+		deleted.DeletionTimestamp = new(metav1.NewTime(testTime))
+		deleted.Finalizers = []string{clusterv1.MachineFinalizer}
+		w.Client = newClient(t, deleted)
+		require.NoError(t, w.keepLastServersUndrained(t.Context()))
+		require.NoError(t, w.Client.Get(t.Context(), client.ObjectKeyFromObject(deleted), deleted))
+		assert.Equal(t, excluded, metav1.HasAnnotation(deleted.ObjectMeta, clusterv1.ExcludeNodeDrainingAnnotation), "%d servers", servers)
 	}
 }
