@@ -41,17 +41,19 @@ func (m Membership) KeysOf(clusterID string) (keys []string) {
 	return keys
 }
 
-// addKey ignores a malformed line. A part of a key would match other keys too.
-func (m *Membership) addKey(line string) {
-	id, text, _ := strings.Cut(line, " ")
+// withKey adds a line of a value and a key to a map, which may be nil. It ignores a malformed line, because a part of a key would match
+// other keys too.
+func withKey(keys map[string]string, line string) map[string]string {
+	value, text, _ := strings.Cut(line, " ")
 	key, _, _, _, err := ssh.ParseAuthorizedKey([]byte(text))
 	if err != nil {
-		return
+		return keys
 	}
-	if m.Keys == nil {
-		m.Keys = map[string]string{}
+	if keys == nil {
+		keys = map[string]string{}
 	}
-	m.Keys[KeyText(key)] = id
+	keys[KeyText(key)] = value
+	return keys
 }
 
 // KeyText returns the type and the data of a public key, as authorized_keys has them. The functions of this package take that form.
@@ -86,6 +88,12 @@ func membershipScript(command ...string) string {
 type Login interface {
 	Run(script string) (string, *refusal.Error)
 	RunAsUser(script string) (string, *refusal.Error)
+}
+
+// ReadAuthorized maps each key that "up" has authorized for the login's user to the name of its cluster.
+func ReadAuthorized(login Login) (map[string]string, *refusal.Error) {
+	report, refused := perform(login.RunAsUser, "read_authorized")
+	return report.authorized, refused
 }
 
 // Authorize records a cluster's key on the host, and then adds it to the authorized_keys of the login's user, unless it is there.
@@ -126,7 +134,14 @@ func LeaveCluster(login Login, clusterID string, keys ...string) (removed bool, 
 			return removed, refused
 		}
 	}
-	if _, refused := perform(login.Run, append([]string{"leave", clusterID}, keys...)...); refused != nil {
+	foreign, refused := ReadAuthorized(login)
+	if refused != nil {
+		return removed, refused
+	}
+	for _, key := range keys {
+		delete(foreign, key)
+	}
+	if _, refused := perform(login.Run, append([]string{"leave", clusterID, strconv.Itoa(len(foreign))}, keys...)...); refused != nil {
 		return removed, refused
 	}
 	report, refused := perform(login.RunAsUser, append([]string{"revoke"}, keys...)...)

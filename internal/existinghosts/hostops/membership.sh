@@ -11,6 +11,11 @@ read_membership() {
 	[ ! -e "$own/keys" ] || sed 's/^/k3s-report: key /' "$own/keys"
 }
 
+# read_authorized runs as the login's user. It also finds the keys of v0.9.0, which has no record.
+read_authorized() {
+	sed -n 's/^[^#]* \(ssh-ed25519 [^ ]*\) capk3s:\([a-z0-9-]*\)$/k3s-report: authorized \2 \1/p' ~/.ssh/authorized_keys 2>/dev/null || true
+}
+
 lock_membership() {
 	(umask 077 && mkdir -p "$reservation")
 	exec 9<"$reservation"
@@ -64,12 +69,14 @@ forget_keys() {
 	if [ -n "$kept" ]; then write_durably keys "$kept" "$own"; else rm "$own/keys"; fi
 }
 
-# leave CLUSTER-ID KEY... keeps the files that a different cluster, a claim or a recovery still needs.
+# leave CLUSTER-ID OTHER-KEYS KEY... keeps the files that a different cluster, a claim or a recovery still needs. OTHER-KEYS is the
+# number of authorized keys of other clusters.
 leave() {
 	! grep -qs "^$1 " "$own/cluster" || rm "$own/cluster"
-	shift
+	others=$2
+	shift 2
 	forget_keys "$@"
-	[ -e "$own/cluster" ] || [ -e "$own/keys" ] || [ -e "$state/machine" ] || [ -e "$previous" ] || rm -rf "$own"
+	[ "$others" != 0 ] || [ -e "$own/cluster" ] || [ -e "$own/keys" ] || [ -e "$state/machine" ] || [ -e "$previous" ] || rm -rf "$own"
 	sync
 }
 

@@ -122,3 +122,14 @@ func TestLeave_RevokesTheKeyOfV090(t *testing.T) {
 	assert.Equal(t, s.userKey+" me\n", s.Read(authorizedKeys))
 	assert.NoFileExists(t, s.Path(image))
 }
+
+func TestLeave_KeepsTheImageOfADifferentClusterOfV090(t *testing.T) {
+	t.Parallel()
+	s, other := newSandbox(t), newKey(t)
+	s.Write(authorizedKeys, "no-pty "+other+" capk3s:shop\n# no-pty "+newKey(t)+" capk3s:disabled\n")
+	assert.True(t, s.leave(s.join("id")))
+	assert.FileExists(t, s.Path(image))
+	authorized, refused := ReadAuthorized(s)
+	require.Nil(t, refused)
+	assert.Equal(t, map[string]string{other: "shop"}, authorized)
+}

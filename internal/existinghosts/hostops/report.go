@@ -29,8 +29,9 @@ type Report struct {
 	// Membership is empty unless the operation has read it.
 	Membership Membership
 
-	// changed is true if the operation has changed authorized_keys.
-	changed bool
+	// changed is true if the operation has changed authorized_keys. authorized is the result of [ReadAuthorized].
+	changed    bool
+	authorized map[string]string
 }
 
 const maxAddresses = 16
@@ -79,7 +80,9 @@ func (r *Report) set(key, value string) {
 	case "cluster":
 		r.Membership.ClusterID, r.Membership.ClusterName, _ = strings.Cut(value, " ")
 	case "key":
-		r.Membership.addKey(value)
+		r.Membership.Keys = withKey(r.Membership.Keys, value)
+	case "authorized":
+		r.authorized = withKey(r.authorized, value)
 	case "changed":
 		r.changed = true
 	case "name":

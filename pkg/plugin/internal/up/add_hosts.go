@@ -17,6 +17,7 @@ import (
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts"
+	"github.com/capk3s/capk3s/internal/remote/sshauth"
 )
 
 // replicasAnnotation is on a new KThreesSSHHost until its pool is scaled up. It has the replicas from before, so that an interrupted
@@ -77,7 +78,11 @@ func (r *run) addHost(ctx context.Context, h *host, live *liveCluster) error {
 	if err != nil {
 		return err
 	}
-	if p := r.poolOf(live, object.Spec.Pool); p != nil {
+	hasMoved, err := r.hasMoved(ctx, h, object)
+	if err != nil {
+		return err
+	}
+	if p := r.poolOf(live, object.Spec.Pool); p != nil && !hasMoved {
 		object.Annotations = map[string]string{replicasAnnotation: strconv.Itoa(p.replicas)}
 	}
 	if err := r.writeHostSecret(ctx, h, object); err != nil {
@@ -88,6 +93,17 @@ func (r *run) addHost(ctx context.Context, h *host, live *liveCluster) error {
 	}
 	live.hosts.Items = append(live.hosts.Items, *object)
 	return nil
+}
+
+// hasMoved reports whether a new object stands for a host that had a different address, as the Secret that it has left shows.
+func (r *run) hasMoved(ctx context.Context, h *host, object *infrav1.KThreesSSHHost) (bool, error) {
+	secret := &corev1.Secret{}
+	if err := r.client.Get(ctx, client.ObjectKey{Namespace: object.Namespace, Name: object.Spec.SecretName}, secret); err != nil {
+		return false, client.IgnoreNotFound(err)
+	}
+	knownHosts := secret.Data[infrav1.KnownHostsKey]
+	_, err := sshauth.TrustFor(knownHosts, h.spec.Address)
+	return err != nil && sharesHostKey(string(knownHosts), string(h.trust.File())), nil
 }
 
 // writeHostSecret also updates the Secret that a deleted host has left. The host keys change with a reinstallation or a new address.
@@ -102,7 +118,7 @@ func (r *run) writeHostSecret(ctx context.Context, h *host, object *infrav1.KThr
 	}
 	before := secret.DeepCopy()
 	secret.Data[infrav1.KnownHostsKey] = wanted.Data[infrav1.KnownHostsKey]
-	if !h.hasUsersKey {
+	if !h.keepsKey {
 		secret.Data[infrav1.PrivateKeyKey] = wanted.Data[infrav1.PrivateKeyKey]
 		metav1.SetMetaDataAnnotation(&secret.ObjectMeta, existinghosts.AuthorizedAnnotation, "")
 	}

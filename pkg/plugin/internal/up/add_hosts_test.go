@@ -56,11 +56,11 @@ func TestWanted_ScalesOnlyForNewHosts(t *testing.T) {
 
 func TestUp_UpdatesTheSecretOfAHostThatReturnsWithANewAddress(t *testing.T) {
 	t.Parallel()
-	s := newSite(t, 2)
-	s.up("-f ./lab.yaml --servers pi1 --workers pi2")
+	s := newSite(t, 3)
+	s.up("-f ./lab.yaml --servers pi1 --workers pi2,pi3")
+	s.scale(1, 1)
 	s.deleteHost("pi2")
-	route, _ := s.routes.LoadAndDelete("192.0.2.12:22")
-	s.routes.Store("192.0.2.22:22", route)
+	s.move(2)
 
 	s.join(2, s.secret("lab-ca")[corev1.TLSCertKey])
 	assert.Contains(t, s.refuse("--workers pi2=192.0.2.22"), "which the cluster no longer has. To erase the host")

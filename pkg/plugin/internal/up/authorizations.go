@@ -24,21 +24,33 @@ import (
 )
 
 const authorizationsHeader = `# "clusterctl k3s up" records each SSH key here before it authorizes it on a host, until the key is revoked. This file has no secrets.
-# Delete a host's entries only if that host was reinstalled, or is gone for good.
+# If a host was reinstalled or is gone for good, set the state of its entries to gone.
 `
 
 // authorization is an entry of the file NAME.authorizations. It outlives the cluster and the host's object, and has all that a login needs.
 type authorization struct {
-	Host       string `json:"host"`
-	Address    string `json:"address"`
-	User       string `json:"user"`
-	KnownHosts string `json:"knownHosts"`
-	ClusterID  string `json:"clusterID"`
-	Key        string `json:"key"`
-
-	// HasData is true if the host has left with data of the cluster. The entry then stays until that data is erased.
-	HasData bool `json:"hasData,omitempty"`
+	Host       string    `json:"host"`
+	Address    string    `json:"address"`
+	User       string    `json:"user"`
+	KnownHosts string    `json:"knownHosts"`
+	ClusterID  string    `json:"clusterID"`
+	Key        string    `json:"key"`
+	State      hostState `json:"state"`
 }
+
+// hostState is what is known of an entry's host. No state skips a host that accepts a login.
+type hostState string
+
+const (
+	authorized hostState = "authorized"
+
+	// revoked means that a host has left and refuses the key. It may still have data, until a login with the user's key shows otherwise.
+	revoked hostState = "revoked"
+
+	// cleaned means that an unfinished "down" has verified the host. Only the user sets gone.
+	cleaned hostState = "cleaned"
+	gone    hostState = "gone"
+)
 
 func (a authorization) isFor(spec infrav1.KThreesSSHHostSpec) bool {
 	return a.Address == spec.Address && a.User == cmp.Or(spec.User, "root")
@@ -106,6 +118,9 @@ func (a *authorizations) read() error {
 		if err != nil || entry.Host == "" || entry.Address == "" || entry.User == "" || entry.ClusterID == "" {
 			return fmt.Errorf("entry %d is incomplete", i+1)
 		}
+		if !slices.Contains([]hostState{authorized, revoked, cleaned, gone}, entry.State) {
+			return fmt.Errorf("the state of entry %d must be %s or %s", i+1, authorized, gone)
+		}
 		entry.Key = hostops.KeyText(key)
 		if entry.ClusterID == a.clusterID {
 			a.own = append(a.own, entry)
@@ -162,7 +177,16 @@ func (a *authorizations) add(name string, spec infrav1.KThreesSSHHostSpec, known
 }
 
 func (a *authorizations) newEntry(name string, spec infrav1.KThreesSSHHostSpec, knownHosts []byte, key string) authorization {
-	return authorization{Host: name, Address: spec.Address, User: cmp.Or(spec.User, "root"), KnownHosts: string(knownHosts), ClusterID: a.clusterID, Key: key}
+	return authorization{
+		Host: name, Address: spec.Address, User: cmp.Or(spec.User, "root"), KnownHosts: string(knownHosts), ClusterID: a.clusterID, Key: key, State: authorized,
+	}
+}
+
+// follow moves the entries of a host to the address that the running cluster has for it.
+func (a *authorizations) follow(object *infrav1.KThreesSSHHost, knownHosts []byte) {
+	if len(a.keysOn(object.Spec)) == 0 {
+		a.add(object.Name, object.Spec, knownHosts)
+	}
 }
 
 // addHostsOf adds each host of the cluster whose Secret has a key from "up". It changes no entry, because the backup may be older.
@@ -225,14 +249,23 @@ func (a *authorizations) remove(spec infrav1.KThreesSSHHostSpec, keys ...string)
 	a.own = slices.DeleteFunc(a.own, func(entry authorization) bool { return entry.isFor(spec) && slices.Contains(keys, entry.Key) })
 }
 
-func (a *authorizations) hasDataOn(spec infrav1.KThreesSSHHostSpec) bool {
-	return slices.ContainsFunc(a.own, func(entry authorization) bool { return entry.isFor(spec) && entry.HasData })
+// hasState reports whether a host has entries, and each has one of the states.
+func (a *authorizations) hasState(spec infrav1.KThreesSSHHostSpec, states ...hostState) bool {
+	differs := func(entry authorization) bool { return entry.isFor(spec) && !slices.Contains(states, entry.State) }
+	return len(a.keysOn(spec)) > 0 && !slices.ContainsFunc(a.own, differs)
 }
 
-func (a *authorizations) markData(spec infrav1.KThreesSSHHostSpec) {
+func (a *authorizations) setState(spec infrav1.KThreesSSHHostSpec, state hostState) {
 	for i := range a.own {
-		a.own[i].HasData = a.own[i].HasData || a.own[i].isFor(spec)
+		if a.own[i].isFor(spec) {
+			a.own[i].State = state
+		}
 	}
+}
+
+// giveUpAdvice says how to end the attempts to reach a host.
+func (a *authorizations) giveUpAdvice() string {
+	return fmt.Sprintf("If a host was reinstalled or is gone for good, set the state of its entries in %s to %s", a.file, gone)
 }
 
 // sharesHostKey reports whether two known_hosts files have a key in common, for whichever address.

@@ -185,10 +185,18 @@ func (r *run) revokeAttemptKeys(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	// The record keeps its entries, so the next backup also removes the image from a host that only the recovery has used.
 	var keys []string
+	operation := hostops.Revoke
 	for _, b := range r.attempts {
-		if len(b.clusterKeys()) > 1 {
-			keys = append(keys, b.publicKey())
+		// v0.9.0 kept the cluster's key.
+		if b.data(b.keySecretName(), idKey) == nil {
+			continue
+		}
+		keys = append(keys, b.publicKey())
+		// A cluster that "up" did not create had no key, and no later backup follows.
+		if len(b.clusterKeys()) == 1 {
+			operation = b.leave
 		}
 	}
 	// An earlier recovery that was handed over has the same key.
@@ -197,9 +205,8 @@ func (r *run) revokeAttemptKeys(ctx context.Context) error {
 			keys = slices.DeleteFunc(keys, func(key string) bool { return key == previous.publicKey() })
 		}
 	}
-	// The record keeps its entries, so the next backup also removes the image from a host that only the recovery has used.
 	return onEach(r.hosts, func(h *host) error {
-		_, err := h.changeKeys(ctx, hostops.Revoke, keys...)
+		_, err := h.changeKeys(ctx, operation, keys...)
 		return err
 	})
 }

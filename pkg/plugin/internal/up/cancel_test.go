@@ -2,6 +2,7 @@ package up
 
 import (
 	"maps"
+	"os"
 	"strings"
 	"testing"
 
@@ -80,6 +81,29 @@ func TestUp_AdvisesACancellationAfterAFailedRestore(t *testing.T) {
 	s.running.Store(true)
 	s.up("")
 	assert.Equal(t, before[1:], s.hostFiles()[1:])
+}
+
+func TestUp_CancelsTheRecoveryOfAClusterThatItDidNotCreate(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 2)
+	s.up("-f ./lab.yaml --servers pi1,pi2")
+	s.write("snapshot", s.snapshot())
+	b := s.newestBackup()
+	b.remove("Secret", "lab-ssh-key")
+	require.NoError(t, s.session().vault.Write(t.Context(), s.path("moved.age"), b.objects))
+	s.removeRecords()
+	for _, file := range s.backups() {
+		require.NoError(t, os.Remove(file))
+	}
+	for _, h := range s.hosts {
+		h.Write(authorizedKeys, s.userKey.Line)
+	}
+	s.attempt("--snapshot ./snapshot")
+	s.up("--cancel-recovery")
+	for n, h := range s.hosts {
+		assert.Empty(t, s.clusterKeysOn(n+1))
+		assert.NoFileExists(t, h.Path(ownDirectory+"/cluster"))
+	}
 }
 
 // The data directory is a disk, and a second one has a volume.

@@ -26,6 +26,9 @@ func (r *run) checkHosts(ctx context.Context) error {
 		if err := h.inspect(ctx); err != nil {
 			return err
 		}
+		if err := h.readAuthorized(ctx); err != nil {
+			return err
+		}
 		if err := r.checkHost(h); err != nil {
 			return err
 		}

@@ -172,14 +172,28 @@ func (r *run) adoptKey(ctx context.Context) error {
 		}
 		r.replacesKey = metav1.HasAnnotation(stored.ObjectMeta, replacingAnnotation)
 		for _, h := range r.hosts {
-			secret := secrets[h.name]
-			if secret != nil {
-				isReplaced := r.replacesKey && secret.Name == hostSecretName(live.host(h.name))
-				h.hasUsersKey = !hasSameKey(secret, stored) && !isReplaced
-			}
+			h.keepsKey = r.keepsKey(h, live.host(h.name), secrets[h.name], stored)
 		}
 		return errors.Join(b.put(stored), b.reload())
 	})
+}
+
+// keepsKey decides [host.keepsKey], and prints the reason. object and secret are nil if they do not exist.
+func (r *run) keepsKey(h *host, object *infrav1.KThreesSSHHost, secret, clusterKey *corev1.Secret) bool {
+	if object == nil {
+		return false
+	}
+	if own, providers := cmp.Or(h.spec.User, "root"), cmp.Or(object.Spec.User, "root"); own != providers {
+		r.progress.say(h.name, "Warning: its SSH key stays as it is, because the cluster logs in as %s, and you as %s. Log in as %[1]s, or first run: %[3]s",
+			providers, own, r.client.Kubectl("patch", "kthreessshhost", h.name, "--namespace", object.Namespace, "--type=merge", fmt.Sprintf(`--patch={"spec":{"user":%q}}`, own)))
+		return true
+	}
+	isReplaced := r.replacesKey && object.Spec.SecretName == hostSecretName(object)
+	if secret == nil || hasSameKey(secret, clusterKey) || isReplaced {
+		return false
+	}
+	r.progress.say(h.name, "The host's Secret has an SSH key of your choice, so the cluster's own key is not added")
+	return true
 }
 
 // adoptKeyAfterHandOver is for a resumed command, whose cluster may have received a new key since.

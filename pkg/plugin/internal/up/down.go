@@ -11,7 +11,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts/claim"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
@@ -68,7 +67,7 @@ func (t *teardown) down(ctx context.Context, confirm func() error) (*removal, er
 	if err := t.load(ctx); err != nil {
 		return nil, err
 	}
-	result := &removal{Cluster: t.name, Erased: []string{}}
+	result := &removal{Cluster: t.name, Erased: []string{}, giveUp: t.authorizations.giveUpAdvice()}
 	reachable := t.inspectHosts(ctx, result)
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
@@ -83,31 +82,31 @@ func (t *teardown) down(ctx context.Context, confirm func() error) (*removal, er
 	if err := t.stop(ctx, reachable, erased); err != nil {
 		return nil, fmt.Errorf("nothing was erased: %w", err)
 	}
-	cleaned := result.keep(reachable, t.progress, func(h *host) error { return t.clean(ctx, h, slices.Contains(erased, h)) })
-	for _, h := range cleaned {
-		t.authorizations.remove(h.spec, t.authorizations.keysOn(h.spec)...)
+	clean := result.keep(reachable, t.progress, func(h *host) error { return t.clean(ctx, h, slices.Contains(erased, h)) })
+	for _, h := range clean {
+		t.authorizations.setState(h.spec, cleaned)
 		if slices.Contains(erased, h) {
 			result.Erased = append(result.Erased, h.name)
 		}
 	}
+	if result.isComplete() {
+		t.authorizations.own = nil
+	}
 	if err := errors.Join(t.authorizations.save(), ctx.Err()); err != nil {
 		return result, err
 	}
-	t.verify(ctx, cleaned, result)
+	t.verify(ctx, clean, result)
 	return result, ctx.Err()
 }
 
-// inspectHosts returns the reachable hosts. It drops a host that has left and refuses the cluster's keys, because that one is clean.
+// inspectHosts returns the reachable hosts. It drops an unreachable one that an earlier command has cleaned, or the user has given up.
 func (t *teardown) inspectHosts(ctx context.Context, result *removal) (reachable []*host) {
 	all := slices.Clone(t.hosts)
 	for i, err := range errorsOnEach(all, func(h *host) error { return h.inspect(ctx) }) {
-		h := all[i]
-		keys := t.authorizations.keysOn(h.spec)
-		switch hasLeft := !slices.ContainsFunc(t.blueprint.hosts, func(object *infrav1.KThreesSSHHost) bool { return object.Spec.Address == h.spec.Address }); {
+		switch h := all[i]; {
 		case err == nil:
 			reachable = append(reachable, h)
-		case hasLeft && !t.authorizations.hasDataOn(h.spec) && h.refusesAll(err, keys):
-			t.authorizations.remove(h.spec, keys...)
+		case t.authorizations.hasState(h.spec, cleaned, gone):
 			t.hosts = slices.DeleteFunc(t.hosts, func(other *host) bool { return other == h })
 		default:
 			t.progress.say(h.name, "%v", err)
@@ -158,9 +157,6 @@ func (t *teardown) stop(ctx context.Context, reachable, erased []*host) error {
 	b := t.blueprint
 	for _, h := range reachable {
 		t.authorizations.add(h.name, h.spec, h.trust.File(), append(h.membership.KeysOf(b.id()), b.publicKey())...)
-	}
-	for _, h := range erased {
-		t.authorizations.markData(h.spec)
 	}
 	if err := t.authorizations.save(); err != nil {
 		return err
@@ -214,7 +210,7 @@ func (t *teardown) clean(ctx context.Context, h *host, erase bool) error {
 }
 
 // verify looks for what is left after the hosts were cleaned: a server that no file names, and data for which a backup is still needed.
-func (t *teardown) verify(ctx context.Context, cleaned []*host, result *removal) {
+func (t *teardown) verify(ctx context.Context, clean []*host, result *removal) {
 	b := t.blueprint
 	if b.hasServerCA(t.serverCA(ctx, k3s.EndpointOf(b.cluster))) && len(result.Remaining) == 0 {
 		result.RespondingEndpoint = k3s.EndpointOf(b.cluster).String()
@@ -235,7 +231,7 @@ func (t *teardown) verify(ctx context.Context, cleaned []*host, result *removal)
 		case !other.isSameCluster(b):
 			result.keepFiles = fmt.Sprintf("%s belongs to a different cluster of this name. To remove that one, run: clusterctl k3s down %s", file,
 				output.ShellWords(t.name, "--backup", file))
-			for _, h := range cleaned {
+			for _, h := range clean {
 				if h.belongsTo(other) {
 					result.addRemaining(h)
 				}
@@ -245,7 +241,7 @@ func (t *teardown) verify(ctx context.Context, cleaned []*host, result *removal)
 			}
 		}
 	}
-	kept := slices.DeleteFunc(slices.Clone(cleaned), func(h *host) bool { return h.report.Claim == "" && !h.hasPrevious })
+	kept := slices.DeleteFunc(slices.Clone(clean), func(h *host) bool { return h.report.Claim == "" && !h.hasPrevious })
 	if len(kept) > 0 {
 		result.keepFiles = cmp.Or(result.keepFiles, "these hosts have data that the command could not attribute to it: "+namesOf(kept))
 	}

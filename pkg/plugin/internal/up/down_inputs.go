@@ -12,6 +12,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 )
@@ -47,8 +48,13 @@ func (t *teardown) addHosts() error {
 		if err != nil {
 			return fmt.Errorf("nothing was changed, because host %s cannot be used: %w", object.Name, err)
 		}
-		if !t.authorizations.hasMoved(h) {
-			t.hosts = append(t.hosts, h)
+		if t.authorizations.hasMoved(h) {
+			continue
+		}
+		t.hosts = append(t.hosts, h)
+		// The user can give up only a host that has an entry.
+		if len(t.authorizations.keysOn(h.spec)) == 0 {
+			t.authorizations.add(h.name, h.spec, h.trust.File(), b.publicKey())
 		}
 	}
 	for _, login := range t.authorizations.logins() {
@@ -123,6 +129,7 @@ func (t *teardown) addLiveHosts(ctx context.Context, m *target.Management) error
 		object.Annotations = nil
 		if b.usesPool(object.Spec.Pool) && m.Get(ctx, client.ObjectKey{Namespace: object.Namespace, Name: object.Spec.SecretName}, secret) == nil {
 			err = cmp.Or(err, b.put(object, secret))
+			t.authorizations.follow(object, secret.Data[infrav1.KnownHostsKey])
 		}
 	}
 	return cmp.Or(err, b.reload())

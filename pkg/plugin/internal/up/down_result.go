@@ -19,8 +19,8 @@ type removal struct {
 	// RespondingEndpoint is set if a server of the cluster still responds, although all known hosts are clean.
 	RespondingEndpoint string `json:"respondingEndpoint,omitempty"`
 
-	// keepFiles says why the backups may still be needed, or is empty.
-	keepFiles string
+	// keepFiles says why the backups may still be needed, or is empty. giveUp is the advice for a host that will not return.
+	keepFiles, giveUp string
 }
 
 func (r *removal) isComplete() bool { return len(r.Remaining) == 0 && r.RespondingEndpoint == "" }
@@ -52,7 +52,7 @@ func (r *removal) Text(to io.Writer) error {
 	case len(r.Remaining) > 0:
 		fmt.Fprintf(w, "Cluster %s is not completely removed. These hosts may still have its data or its SSH key: %s.\n", r.Cluster, strings.Join(r.Remaining, ", "))
 		if r.keepFiles == "" {
-			fmt.Fprintln(w, "Keep its files, and run the command again when those hosts are reachable.")
+			fmt.Fprintf(w, "Keep its files, and run the command again when those hosts are reachable. If one refuses the login, name your key with --ssh-key.\n%s.\n", r.giveUp)
 		}
 	case r.RespondingEndpoint != "":
 		fmt.Fprintf(w, "Cluster %s is not completely removed. A server that its files do not name still responds at %s.\n"+

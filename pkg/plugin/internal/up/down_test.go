@@ -2,6 +2,7 @@ package up
 
 import (
 	"os"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -67,6 +68,39 @@ func TestDown_RemembersAHostThatWasUnreachable(t *testing.T) {
 	require.NoError(t, err, output)
 	assert.Contains(t, output, "rm -f")
 	assert.Equal(t, unused, s.hostFiles())
+}
+
+func TestDown_EndsWithoutTheHostsThatAreCleanedOrGone(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 2)
+	s.up("-f ./lab.yaml --servers pi1,pi2")
+	s.disconnect(2)
+	// Without the user's key, no second command can log in to the cleaned host.
+	require.NoError(t, os.Remove(s.path(".ssh/id_ed25519")))
+	output, err := s.down("y\n")
+	require.ErrorIs(t, err, cli.ErrNegativeResult, output)
+	assert.Contains(t, output, "set the state of its entries in "+s.path("lab.authorizations")+" to gone")
+
+	recorded, err := os.ReadFile(s.path("lab.authorizations"))
+	require.NoError(t, err)
+	s.write("lab.authorizations", strings.ReplaceAll(string(recorded), "state: authorized", "state: gone"))
+	output, err = s.down("y\n")
+	require.NoError(t, err, output)
+}
+
+func TestDown_ErasesAHostAtTheAddressThatTheClusterHas(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 2)
+	s.up("-f ./lab.yaml --servers pi1 --workers pi2")
+	laptop, withBackup := s.copy(), s.copy()
+	s.deleteHost("pi2")
+	s.move(2)
+	laptop.up("--workers pi2=192.0.2.22")
+	s.join(2, s.secret("lab-ca")[corev1.TLSCertKey])
+	assert.NotContains(t, withBackup.up(""), "has left")
+	output, err := s.down("y\n")
+	require.NoError(t, err, output)
+	assert.NoFileExists(t, s.hosts[1].Path(claimFile))
 }
 
 func TestDown_ReportsAServerThatNoFileNames(t *testing.T) {

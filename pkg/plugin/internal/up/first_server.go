@@ -40,8 +40,8 @@ func (r *run) checkResumable(ctx context.Context) error {
 	b := r.blueprint
 	endpoint := k3s.EndpointOf(b.cluster)
 	for _, listed := range b.hosts {
-		if h := r.host(listed.Name); h == nil || h.spec.Address != listed.Spec.Address {
-			err := fmt.Errorf("%s belongs to an unfinished command with the host %s=%s: add that host", b.file, listed.Name, listed.Spec.Address)
+		if h := r.host(listed.Name); h == nil || h.spec.Address != listed.Spec.Address || cmp.Or(h.spec.User, "root") != cmp.Or(listed.Spec.User, "root") {
+			err := fmt.Errorf("%s belongs to an unfinished command with the host %s=%s@%s: add that host", b.file, listed.Name, cmp.Or(listed.Spec.User, "root"), listed.Spec.Address)
 			if r.mode == resumedRecovery {
 				return fmt.Errorf("%w. %s", err, r.adviceForLostHost())
 			}

@@ -48,8 +48,12 @@ type host struct {
 	// connection is reused, because firewalls limit new ones. It is nil if there is none.
 	connection *sshclient.Connection
 
-	// hasUsersKey is true if the user has put a different key than the cluster's into the host's Secret.
-	hasUsersKey bool
+	// keepsKey is true if the command must not change the key with which the provider logs in. The user has then put a key of their own into
+	// the host's Secret, or logs in as a different user than the provider.
+	keepsKey bool
+
+	// authorized maps the keys that "up" has authorized for the login's user to their clusters' names. Only the check of the hosts reads it.
+	authorized map[string]string
 
 	// inspect sets these.
 	report     hostops.Report
@@ -108,6 +112,14 @@ func (h *host) refusesAll(err error, keys []string) bool {
 		return !slices.ContainsFunc(h.signers, func(signer ssh.Signer) bool { return hostops.KeyText(signer.PublicKey()) == key })
 	}
 	return isLogin && failed.refused.Reason == infrav1.LoginFailedReason && !slices.ContainsFunc(keys, wasNotTried)
+}
+
+func (h *host) readAuthorized(ctx context.Context) error {
+	_, err := h.use(ctx, func(c *sshclient.Connection) (_ string, refused *refusal.Error) {
+		h.authorized, refused = hostops.ReadAuthorized(c)
+		return "", refused
+	})
+	return err
 }
 
 // changeKeys calls a function of package hostops for public keys, unless there are none.

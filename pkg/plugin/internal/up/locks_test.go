@@ -94,3 +94,19 @@ func TestUp_StopsIfADifferentClusterHasTakenAnExpiredReservation(t *testing.T) {
 	require.ErrorContains(t, err, "its claim has changed since the check", output)
 	assert.Empty(t, s.clusterKeysOn(1))
 }
+
+func TestUp_RefusesASpareOfAClusterOfV090(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 2)
+	other := s.onDifferentComputer()
+	s.up("-f ./lab.yaml --servers pi1,pi2")
+	s.removeRecords()
+	assert.Contains(t, other.refuse("-f ./lab.yaml --servers pi2"), "it belongs to a different cluster, named lab")
+
+	// The advice frees the host.
+	s.deleteHost("pi2")
+	s.up("")
+	s.running.Store(false)
+	other.interrupt("-f ./lab.yaml --servers pi2", "Installing K3s")
+	assert.Len(t, s.clusterKeysOn(2), 1)
+}

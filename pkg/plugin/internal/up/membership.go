@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
@@ -13,15 +14,32 @@ import (
 
 // checkMembership returns an error for a host of a different cluster, whose providers could claim it, and are root on it.
 func (r *run) checkMembership(h *host) error {
-	b, owner := r.blueprint, h.membership
-	isNewest := r.newest != nil && r.newest.isSameCluster(b) && owner.ClusterID == r.newest.id()
-	hasOwnClaim := h.belongsTo(b) || b.releases(h)
-	if owner.ClusterID == "" || owner.ClusterID == b.id() || isNewest || hasOwnClaim {
-		return nil
+	b := r.blueprint
+	own := []*blueprint{b}
+	if r.newest != nil && r.newest.isSameCluster(b) {
+		own = append(own, r.newest)
 	}
-	return fmt.Errorf("it belongs to a different cluster, named %s. Delete its KThreesSSHHost in that cluster, or run clusterctl k3s down %[1]s in that "+
-		"cluster's directory. If both are lost, delete the line that ends with capk3s:%[1]s from the host's ~/.ssh/authorized_keys, and run there: sudo rm -r %s",
-		owner.ClusterName, ownDirectory)
+	isOwn := func(id string) bool { return slices.ContainsFunc(own, func(b *blueprint) bool { return b.id() == id }) }
+	switch {
+	case isOwn(h.membership.ClusterID) && h.membership.ClusterID != "", h.belongsTo(b), b.releases(h):
+		return nil
+	case h.membership.ClusterID != "":
+		return foreignHostError(h.membership.ClusterName)
+	}
+	// v0.9.0 assigned no hosts, and recorded no keys.
+	isListed := r.mode != creation && slices.ContainsFunc(b.hosts, func(object *infrav1.KThreesSSHHost) bool { return object.Spec.Address == h.spec.Address })
+	for key, name := range h.authorized {
+		if _, isRecorded := h.membership.Keys[key]; !isRecorded && !isOwn(idOf(key)) && !isListed {
+			return foreignHostError(name)
+		}
+	}
+	return nil
+}
+
+func foreignHostError(cluster string) error {
+	return fmt.Errorf("it belongs to a different cluster, named %s. To free only this host, delete its KThreesSSHHost in that cluster, and run clusterctl k3s up %[1]s in "+
+		"that cluster's directory. To erase that whole cluster instead, run clusterctl k3s down %[1]s there. If that directory is lost, delete the lines that end "+
+		"with capk3s:%[1]s from the host's ~/.ssh/authorized_keys, and run on the host: sudo rm -rf %s", cluster, ownDirectory)
 }
 
 func (r *run) openAuthorizations(ctx context.Context) (err error) {
@@ -41,10 +59,10 @@ func (r *run) prepareHosts(ctx context.Context) error {
 		return err
 	}
 	return onEach(r.hosts, func(h *host) error {
-		if h.hasUsersKey {
-			r.progress.say(h.name, "The host's Secret has an SSH key of your choice, so the cluster's own key is not added")
-		} else if err := r.authorize(ctx, h); err != nil {
-			return err
+		if !h.keepsKey {
+			if err := r.authorize(ctx, h); err != nil {
+				return err
+			}
 		}
 		return r.provideImage(ctx, h)
 	})
@@ -57,11 +75,9 @@ func (r *run) recordAuthorizations(ctx context.Context) error {
 		return err
 	}
 	for _, h := range r.hosts {
-		keys := h.membership.KeysOf(b.id())
-		if !h.hasUsersKey {
-			keys = append(keys, b.publicKey())
+		if !h.keepsKey {
+			r.authorizations.add(h.name, h.spec, h.trust.File(), append(h.membership.KeysOf(b.id()), b.publicKey())...)
 		}
-		r.authorizations.add(h.name, h.spec, h.trust.File(), keys...)
 	}
 	return r.authorizations.save()
 }
@@ -99,7 +115,7 @@ func (r *run) assignToCluster(ctx context.Context) error {
 		}
 	}
 	return onEach(r.hosts, func(h *host) error {
-		if h.hasUsersKey {
+		if h.keepsKey {
 			return nil
 		}
 		if err := h.perform(ctx, hostops.Assign(r.token(), b.id(), r.name)); err != nil {

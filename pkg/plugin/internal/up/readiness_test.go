@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -12,6 +13,7 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/test/providers"
 )
 
 func TestUp_PrintsWhyTheClusterIsNotReady(t *testing.T) {
@@ -55,4 +57,25 @@ func TestUp_PrintsWhyTheClusterIsNotReady(t *testing.T) {
 		require.ErrorContains(t, err, "interrupted", output)
 		require.Contains(t, output, "Waiting for all hosts to join: "+c.reason)
 	}
+}
+
+// The test is not parallel, because every command would find its provider.
+func TestUp_ReportsNoSuccessWhileAProviderHasStopped(t *testing.T) {
+	s := newSite(t, 1)
+	s.up("-f ./lab.yaml --servers pi1")
+	stopped := providers.Deployment(t, "control-plane-k3s")
+	stopped.Namespace = s.namespace
+	var isCreated bool
+	output, err := s.executeWith(s.upCommand(), "--servers pi1", "", func(text string) bool {
+		if !isCreated && strings.Contains(text, "Adding the hosts") {
+			isCreated = true
+			require.NoError(t, env.Client.Create(t.Context(), stopped))
+			stopped.Status = appsv1.DeploymentStatus{ObservedGeneration: 1, Replicas: 1}
+			require.NoError(t, env.Client.Status().Update(t.Context(), stopped))
+		}
+		return strings.Contains(text, "Waiting for all hosts to join: ")
+	})
+	require.NoError(t, env.Client.Delete(t.Context(), stopped))
+	require.ErrorContains(t, err, "interrupted", output)
+	require.Contains(t, output, "Waiting for all hosts to join: The status may be outdated")
 }

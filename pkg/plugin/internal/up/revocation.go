@@ -11,11 +11,19 @@ import (
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// errKeepsData means that a host has left, and has lost the cluster's key, but not its data.
-var errKeepsData = errors.New("it still has the cluster's data, and may run K3s")
+var (
+	// errKeepsData means that a host has left, and has lost the cluster's key, but not its data.
+	errKeepsData = errors.New("it still has the cluster's data, and may run K3s")
+
+	// errRefusesKey means that a host has left, and accepts neither the cluster's key nor the user's.
+	errRefusesKey = errors.New("it refuses the key")
+
+	errHasMachine = errors.New("its KThreesSSHHost was deleted, but its Machine still runs on it")
+)
 
 // revocation is the work on one host: the keys to revoke, and whether the host has left the cluster.
 type revocation struct {
@@ -61,8 +69,14 @@ func (r *run) revokeStaleKeys(ctx context.Context) error {
 	if err := r.openAuthorizations(ctx); err != nil {
 		return err
 	}
+	for _, object := range r.written.ownHosts() {
+		r.authorizations.follow(object, r.written.data(object.Spec.SecretName, infrav1.KnownHostsKey))
+	}
 	r.authorizations.addHostsOf(r.written)
-	due := r.written.staleKeys(r.authorizations)
+	// A backup from cron has only the cluster's key, and must not repeat a refused login every night.
+	due := slices.DeleteFunc(r.written.staleKeys(r.authorizations), func(stale revocation) bool {
+		return r.authorizations.hasState(stale.spec(), gone) || (r.authorizations.hasState(stale.spec(), revoked) && !r.namesHosts())
+	})
 	if err := r.authorizations.save(); err != nil {
 		return err
 	}
@@ -72,12 +86,16 @@ func (r *run) revokeStaleKeys(ctx context.Context) error {
 		case err == nil:
 			r.authorizations.remove(stale.spec(), stale.keys...)
 		case ctx.Err() != nil:
+		case errors.Is(err, errHasMachine):
+			r.progress.warn("host %s: %v. To keep the host, run: clusterctl k3s up %s --servers %s (--workers for a worker)", stale.Host, err, r.name,
+				output.ShellWords(stale.Host+"="+stale.User+"@"+stale.Address))
 		case errors.Is(err, errKeepsData):
-			r.authorizations.markData(stale.spec())
 			r.progress.warn("host %s (%s) has left the cluster, but %v. To erase it, see %s", stale.Host, stale.Address, err, freeHostProcedure)
+		case errors.Is(err, errRefusesKey), r.authorizations.hasState(stale.spec(), revoked):
+			r.authorizations.setState(stale.spec(), revoked)
 		case stale.hasLeft:
-			r.progress.warn("host %s has left the cluster, but may still have its SSH key or its data: %v. The next run tries again. If the host was "+
-				"reinstalled or is gone for good, delete its entries in %s", stale.Host, err, r.authorizations.file)
+			r.progress.warn("host %s has left the cluster, but may still have its SSH key or its data: %v. The next run tries again. %s", stale.Host, err,
+				r.authorizations.giveUpAdvice())
 		default:
 			r.progress.warn("host %s may still accept a previous SSH key of the cluster: %v. The next run tries again", stale.Host, err)
 		}
@@ -93,10 +111,13 @@ func (r *run) revoke(ctx context.Context, stale revocation) error {
 	}
 	defer h.disconnect()
 	if err := h.inspect(ctx); err != nil {
-		if stale.hasLeft && !stale.HasData && h.refusesAll(err, stale.keys) {
-			return nil
+		if stale.hasLeft && h.refusesAll(err, stale.keys) {
+			return errRefusesKey
 		}
 		return err
+	}
+	if machine := b.machineWith(h.report.Claim); machine != nil && named(b.hosts, machine.Spec.Host) == nil {
+		return errHasMachine
 	}
 	if !slices.ContainsFunc(r.reserved, func(other *host) bool { return other.report.HostName == h.report.HostName }) {
 		if err := h.perform(ctx, hostops.Reserve(r.token(), r.name)); err != nil {

@@ -2,7 +2,6 @@ package up
 
 import (
 	"os"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -126,18 +125,47 @@ func TestUp_RevokesTheKeyOfAHostThatLeftWhileItWasUnreachable(t *testing.T) {
 	assert.Equal(t, unused, s.hostFiles())
 }
 
-// A job of cron has only the cluster's key.
-func TestUp_ForgetsAHostThatRefusesTheKeyAfterItHasLeft(t *testing.T) {
+// The provider has revoked the key, although its cleanup failed. A job of cron has only the cluster's key.
+func TestUp_RemembersAHostThatRefusesTheKeyAfterItHasLeft(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, 2)
 	s.up("-f ./lab.yaml --servers pi1,pi2")
+	s.join(2, s.secret("lab-ca")[corev1.TLSCertKey])
 	s.deleteHost("pi2")
 	s.hosts[1].Write(authorizedKeys, s.userKey.Line)
 	require.NoError(t, os.Remove(s.path(".ssh/id_ed25519")))
 	assert.NotContains(t, s.up(""), "pi2")
-	recorded, err := os.ReadFile(s.path("lab.authorizations"))
-	require.NoError(t, err)
-	assert.Equal(t, 1, strings.Count(string(recorded), "host: pi"), string(recorded))
+
+	s.write(".ssh/id_ed25519", s.userKey.PEM)
+	output, err := s.down("y\n")
+	require.NoError(t, err, output)
+	assert.NoFileExists(t, s.hosts[1].Path(claimFile), output)
+}
+
+// This is the state between the steps of "Keep a deleted host".
+func TestUp_KeepsTheKeyOfADeletedHostThatHasAMachine(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 1)
+	s.up("-f ./lab.yaml --servers pi1")
+	s.deleteHost("pi1")
+	assert.Contains(t, s.up(""), "To keep the host, run: clusterctl k3s up lab --servers pi1=root@192.0.2.11:22")
+	assert.Len(t, s.clusterKeysOn(1), 1)
+}
+
+// The new key would be authorized for a user as whom the provider does not log in.
+func TestUp_ReplacesNoKeyAsADifferentUser(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 1)
+	s.up("-f ./lab.yaml --servers pi1")
+	previous := s.clusterKeysOn(1)
+	s.hosts[0].Write("/test/bin/sudo", "#!/bin/sh\nshift\nexec \"$@\"\n")
+	require.NoError(t, os.Chmod(s.hosts[0].Path("/test/bin/sudo"), 0o755))
+	s.deleteSecret("lab-ssh-key")
+	output := s.up("--servers pi1=admin@192.0.2.11")
+	assert.Contains(t, output, "the cluster logs in as root, and you as admin")
+	assert.Contains(t, output, "the previous key still works on these hosts: pi1")
+	assert.Equal(t, previous, s.clusterKeysOn(1))
+	assert.Equal(t, previous[0], s.publicKeyIn("lab-servers-ssh-pi1"))
 }
 
 // v0.9.0 kept no record, so only an older backup has a host that has left.
@@ -149,11 +177,7 @@ func TestDown_FindsAHostThatHasLeftInTheBackups(t *testing.T) {
 	s.deleteHost("pi2")
 	reconnect := s.disconnect(2)
 	s.up("")
-	require.NoError(t, os.Remove(s.path("lab.authorizations")))
-	for _, h := range s.hosts {
-		h.Remove(ownDirectory + "/cluster")
-		h.Remove(ownDirectory + "/keys")
-	}
+	s.removeRecords()
 	output, err := s.down("y\n")
 	require.ErrorIs(t, err, cli.ErrNegativeResult, output)
 	reconnect()
@@ -166,6 +190,6 @@ func TestUp_RefusesADamagedRecordBeforeItAuthorizesAKey(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, 2)
 	s.up("-f ./lab.yaml --servers pi1")
-	s.write("lab.authorizations", "- {host: pi1, address: '192.0.2.11:22', user: root, clusterID: a, key: ssh-ed25519}\n")
+	s.write("lab.authorizations", "- {host: pi1, address: '192.0.2.11:22', user: root, clusterID: a, key: ssh-ed25519, state: gone}\n")
 	assert.Contains(t, s.refuse("--workers pi2"), "lab.authorizations cannot be read: entry 1 is incomplete")
 }

@@ -3,6 +3,7 @@ package up
 import (
 	"fmt"
 	"io"
+	"os"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -19,6 +20,21 @@ func (s *site) disconnect(n int) (reconnect func()) {
 	address := fmt.Sprintf("192.0.2.1%d:22", n)
 	route, _ := s.routes.LoadAndDelete(address)
 	return func() { s.routes.Store(address, route) }
+}
+
+// move gives a host the address 192.0.2.2N.
+func (s *site) move(n int) {
+	route, _ := s.routes.LoadAndDelete(fmt.Sprintf("192.0.2.1%d:22", n))
+	s.routes.Store(fmt.Sprintf("192.0.2.2%d:22", n), route)
+}
+
+// removeRecords leaves the directory and the hosts as v0.9.0 did.
+func (s *site) removeRecords() {
+	require.NoError(s.t, os.Remove(s.path("lab.authorizations")))
+	for _, h := range s.hosts {
+		h.Remove(ownDirectory + "/cluster")
+		h.Remove(ownDirectory + "/keys")
+	}
 }
 
 // clusterKeysOn returns the keys that a host accepts beside the user's.
@@ -57,12 +73,17 @@ func (s *site) scale(servers, workers int) {
 	require.NoError(s.t, mergePatch(s.t.Context(), env.Client, deployment, `{"spec":{"replicas":%d}}`, workers))
 }
 
-func (s *site) readBackup(file string) *blueprint {
-	reader, cmd := &session{name: "lab"}, &cobra.Command{}
-	reader.addFlags(cmd)
+// session returns one that can read and write the site's backups.
+func (s *site) session() *session {
+	own, cmd := &session{name: "lab", systems: s.systems()}, &cobra.Command{}
+	own.addFlags(cmd)
 	require.NoError(s.t, cmd.Flags().Set("identity", s.path("key.txt")))
-	require.NoError(s.t, reader.vault.Load(nil))
-	b, err := reader.readBackupWith(s.t.Context(), file, io.Discard)
+	require.NoError(s.t, own.vault.Load(nil))
+	return own
+}
+
+func (s *site) readBackup(file string) *blueprint {
+	b, err := s.session().readBackupWith(s.t.Context(), file, io.Discard)
 	require.NoError(s.t, err)
 	return b
 }
