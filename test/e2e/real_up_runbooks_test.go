@@ -369,7 +369,9 @@ func (c *runbookCluster) rollBack(snapshot string) {
 	for _, host := range hosts {
 		c.runOn(containerNamed(host), doc[1])
 	}
-	assert.Contains(c.t, c.follow(doc[2], "pi1,pi2,pi3", strings.Join(hosts, ","), "lab-TIME.snapshot.age", snapshot), clusterIsReady)
+	output := c.follow(doc[2], "pi1,pi2,pi3", strings.Join(hosts, ","), "lab-TIME.snapshot.age", snapshot)
+	assert.Contains(c.t, output, clusterIsReady)
+	assert.NotContains(c.t, output, "host pi3 leaves", "it only has a new address")
 	c.requireRecovered(c.want, token)
 	c.requireServers(hosts...)
 	c.assertLogin("first-key", false, hosts...)

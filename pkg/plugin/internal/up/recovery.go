@@ -156,13 +156,26 @@ func (r *run) omittedHosts() (servers []netip.Addr) {
 			continue
 		}
 		seen[previous.Spec.Address] = true
-		r.progress.warn("host %s leaves the cluster, but may still have its keys. It must not start K3s again: keep it off the network "+
-			"until it is reinstalled or cleaned.", previous.Name)
+		if !r.namesAtNewAddress(previous) {
+			r.progress.warn("host %s leaves the cluster, but may still have its keys. It must not start K3s again: keep it off the network "+
+				"until it is reinstalled or cleaned.", previous.Name)
+		}
 		if address, err := netip.ParseAddrPort(previous.Spec.Address); err == nil && previous.Spec.Pool == b.serverPool() {
 			servers = append(servers, address.Addr())
 		}
 	}
 	return servers
+}
+
+// namesAtNewAddress reports whether the command line has a backup's host, with the same name and host key.
+func (r *run) namesAtNewAddress(previous *infrav1.KThreesSSHHost) bool {
+	h := r.host(previous.Name)
+	for _, b := range []*blueprint{r.blueprint, r.newest} {
+		if h != nil && b != nil && slices.Contains(b.hosts, previous) {
+			return sharesHostKey(string(h.trust.File()), string(b.data(previous.Spec.SecretName, infrav1.KnownHostsKey)))
+		}
+	}
+	return false
 }
 
 // dropLostObjects removes the Machines that the recovered cluster does not have, and the records of their operations.

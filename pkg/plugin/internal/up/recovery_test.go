@@ -236,3 +236,17 @@ func TestUp_BypassesAdmissionWebhooksUntilARecoveryEnds(t *testing.T) {
 	env.Refresh(t, webhook)
 	assert.Empty(t, webhook.Webhooks[0].MatchConditions)
 }
+
+func TestUp_RecoveryWarnsOnlyOfHostsThatItDoesNotName(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 3)
+	s.up("-f ./lab.yaml --servers pi1 --workers pi2,pi3")
+	s.write("snapshot", s.snapshot())
+	s.running.Store(false)
+	route, _ := s.routes.LoadAndDelete("192.0.2.12:22")
+	s.routes.Store("192.0.2.22:22", route)
+
+	output := s.interrupt("--servers pi1 --workers pi2=192.0.2.22 --snapshot ./snapshot --erase-hosts", "Wrote the cluster's keys")
+	assert.Contains(t, output, "host pi3 leaves the cluster")
+	assert.NotContains(t, output, "host pi2 leaves the cluster")
+}
