@@ -59,6 +59,7 @@ nav:
   - Bootstrap: bootstrap.md
   - High availability: high-availability.md
   - Self-management: self-management.md
+  - Self-managed providers: self-managed-providers.md
   - cert-manager: cert-manager.md
   - Hosted control planes: hosted.md
   - Air gap: air-gap.md
