@@ -27,14 +27,14 @@ const (
 	serverLabel   = "node-role.kubernetes.io/control-plane"
 	mayBeOutdated = "may be outdated"
 
-	// taintedWorker is the worker of the group up-dead-host.
-	taintedWorker = "pi5"
+	// deadHostWorker is the worker of the group up-dead-host.
+	deadHostWorker = "pi5"
 )
 
 // testUpWithDeadHost switches off the host that runs the providers. The cluster has three tainted servers, a spare and a worker.
 func (s *dockerSuite) testUpWithDeadHost(t *testing.T) {
 	c := &runbookCluster{upCluster: s.prepareUp(t, 5), want: clusterSpec{Servers: 3, Workers: 1, Version: s.previous}}
-	const up = "clusterctl k3s up lab --servers pi1,pi2,pi3,pi4 --workers " + taintedWorker
+	const up = "clusterctl k3s up lab --servers pi1,pi2,pi3,pi4 --workers " + deadHostWorker
 	c.stage(t, "creation", func() {
 		c.writeManifest(up+" --endpoint 192.0.2.10", "", "")
 		c.run("mv lab.yaml untainted.yaml\n" + saveAs("kustomization.yaml", "resources: [untainted.yaml]\npatches:\n"+
@@ -47,10 +47,11 @@ func (s *dockerSuite) testUpWithDeadHost(t *testing.T) {
 		c.requireProvidersOnServers()
 	})
 	c.attempt(t, "the worker cannot label itself", func() {
-		for user, subresource := range map[string]string{"kubelet": "", "k3scontroller": "--subresource=status"} {
-			assert.Regexp(c.t, "not allowed to modify labels|cannot change that label", c.runOn(containerNamed(taintedWorker), fmt.Sprintf(
-				`! k3s kubectl --kubeconfig=/var/lib/rancher/k3s/agent/%s.kubeconfig patch node %s %s --dry-run=server --type=merge --patch='{"metadata":{"labels":{%q:"true"}}}' 2>&1`,
-				user, c.onlyWorker().Status.NodeRef.Name, subresource, serverLabel)))
+		// kubectl would first read the status, which the agent may not.
+		const patch = `cd /var/lib/rancher/k3s/agent; curl -sS --cacert server-ca.crt --cert client-%[1]s.crt --key client-%[1]s.key --request PATCH ` +
+			`--header Content-Type:application/merge-patch+json --data '{"metadata":{"labels":{%q:"true"}}}' https://192.0.2.10:6443/api/v1/nodes/%s/status?dryRun=All`
+		for user, refusal := range map[string]string{"kubelet": "not allowed to modify labels", "k3s-controller": "cannot change that label"} {
+			assert.Contains(c.t, c.runOn(containerNamed(deadHostWorker), fmt.Sprintf(patch, user, serverLabel, c.onlyWorker().Status.NodeRef.Name)), refusal)
 		}
 	})
 	c.stage(t, "the providers' host dies, and the spare replaces it", c.replaceProvidersHost)
@@ -60,7 +61,7 @@ func (s *dockerSuite) testUpWithDeadHost(t *testing.T) {
 		}
 		token := c.tokens()
 		c.version, c.want.Version = s.current, s.current
-		c.run("(clusterctl k3s upgrade lab --version " + s.current + `; echo "exit $?") >upgrade.log 2>&1 &`)
+		c.run("(clusterctl k3s upgrade lab --version " + s.current + ` && echo exit 0 || echo "exit $?") >upgrade.log 2>&1 &`)
 		c.eventually("the first update", func(ctx context.Context) error {
 			return c.checkControlPlane(ctx, func(cp *controlplanev1.KThreesControlPlane) bool { return cp.Annotations[controlplanev1.InPlaceUpdateAnnotation] != "" })
 		})
@@ -155,7 +156,7 @@ func (c *runbookCluster) requireProvidersOnServers() {
 	require.Len(c.t, pods, 7)
 	for _, pod := range pods {
 		assert.Equal(c.t, "true", pod.Spec.NodeSelector[serverLabel], pod.Name)
-		assert.NotEqual(c.t, taintedWorker, hostOfNode(pod.Spec.NodeName), pod.Name)
+		assert.NotEqual(c.t, deadHostWorker, hostOfNode(pod.Spec.NodeName), pod.Name)
 	}
 }
 
@@ -201,10 +202,10 @@ kubectl rollout status deployment coredns --namespace=kube-system --timeout=5m; 
 	host, machine := c.switchOffProviders()
 	start := time.Now()
 
-	// Both commands keep running until the server is replaced or they time out.
+	// Both commands must time out, because nothing replaces the server yet.
 	c.run(`timeout 300 sh -c 'until kubectl get --raw /readyz --request-timeout=2s; do sleep 1; done'
-(clusterctl rollout status lab --timeout 150s; echo "exit $?") >rollout.log 2>&1 &
-(timeout 150 clusterctl k3s up lab --workers ` + taintedWorker + `; echo "exit $?") >up.log 2>&1 &`)
+(clusterctl rollout status lab --timeout 150s && echo exit 0 || echo "exit $?") >rollout.log 2>&1 &
+(timeout 150 clusterctl k3s up lab --workers ` + deadHostWorker + ` && echo exit 0 || echo "exit $?") >up.log 2>&1 &`)
 	c.logTime(start, "until the endpoint responds")
 	c.eventually("the warning of status", func(context.Context) error {
 		if output := c.run("timeout 10 clusterctl k3s status lab || true"); !strings.Contains(output, mayBeOutdated) {
@@ -215,7 +216,7 @@ kubectl rollout status deployment coredns --namespace=kube-system --timeout=5m; 
 	c.logTime(start, "until status warns")
 	c.awaitTrueConditions(machine)
 	c.logTime(start, "until the conditions are true")
-	c.run(`timeout 300 sh -c 'until grep -q ^exit up.log && grep -q ^exit rollout.log; do sleep 1; done' || true`)
+	c.run(`timeout 300 sh -c 'until grep -q ^exit up.log && grep -q ^exit rollout.log; do sleep 1; done'`)
 	for log, success := range map[string]string{"up.log": clusterIsReady, "rollout.log": rolledOut} {
 		output := c.run("cat " + log)
 		c.t.Log(output)
@@ -252,11 +253,11 @@ func (c *runbookCluster) repairProviders() {
 until kubectl delete namespace capi-system cert-manager --wait=false; do sleep 1; done
 kubectl wait --for=delete namespace capi-system cert-manager --timeout=5m`)
 	assert.Contains(c.t, c.run("clusterctl k3s up lab"), "cluster-api is not installed completely")
-	assert.Contains(c.t, c.run("clusterctl k3s up lab --workers "+taintedWorker), clusterIsReady)
+	assert.Contains(c.t, c.run("clusterctl k3s up lab --workers "+deadHostWorker), clusterIsReady)
 	c.requireProvidersOnServers()
 
 	c.run("kubectl delete deployment cert-manager-cainjector --namespace=cert-manager; kubectl delete deployments --all --namespace=capi-k3s-bootstrap-system")
-	assert.Contains(c.t, c.run("clusterctl k3s up lab --workers "+taintedWorker), "Reinstalling cert-manager, bootstrap-k3s")
+	assert.Contains(c.t, c.run("clusterctl k3s up lab --workers "+deadHostWorker), "Reinstalling cert-manager, bootstrap-k3s")
 	c.requireProvidersOnServers()
 	assert.NotContains(c.t, c.run("kubectl get providers,crds --all-namespaces --output=name"), "kubeadm")
 	assert.Contains(c.t, c.run("! kubectl delete namespace --dry-run=server capi-system"), "manages itself")
