@@ -63,7 +63,9 @@ func (s *dockerSuite) testUpWithDeadHost(t *testing.T) {
 		c.version, c.want.Version = s.current, s.current
 		c.run("(clusterctl k3s upgrade lab --version " + s.current + ` && echo exit 0 || echo "exit $?") >upgrade.log 2>&1 &`)
 		c.eventually("the first update", func(ctx context.Context) error {
-			return c.checkControlPlane(ctx, func(cp *controlplanev1.KThreesControlPlane) bool { return cp.Annotations[controlplanev1.InPlaceUpdateAnnotation] != "" })
+			return c.checkControlPlane(ctx, func(cp *controlplanev1.KThreesControlPlane) bool {
+				return cp.Annotations[controlplanev1.InPlaceUpdateAnnotation] != ""
+			})
 		})
 		c.interruptProviders()
 		require.Contains(c.t, c.follow("until grep -q ^exit upgrade.log; do sleep 1; done; cat upgrade.log"), "exit 0")
