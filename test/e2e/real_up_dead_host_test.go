@@ -31,10 +31,11 @@ const (
 	deadHostWorker = "pi5"
 )
 
-// testUpWithDeadHost switches off the host that runs the providers. The cluster has three tainted servers, a spare and a worker.
+// testUpWithDeadHost switches off the host that runs the providers. By then, the cluster has three tainted servers, a spare and a
+// worker. It begins with one server, which is enough for the policies and the repairs.
 func (s *dockerSuite) testUpWithDeadHost(t *testing.T) {
-	c := &runbookCluster{upCluster: s.prepareUp(t, 5), want: clusterSpec{Servers: 3, Workers: 1, Version: s.previous}}
-	const up = "clusterctl k3s up lab --servers pi1,pi2,pi3,pi4 --workers " + deadHostWorker
+	c := &runbookCluster{upCluster: s.prepareUp(t, 5), want: clusterSpec{Servers: 1, Workers: 1, Version: s.previous}}
+	const up = "clusterctl k3s up lab --servers pi1 --workers " + deadHostWorker
 	c.stage(t, "creation", func() {
 		c.writeManifest(up+" --endpoint 192.0.2.10", "", "")
 		c.run("mv lab.yaml untainted.yaml\n" + saveAs("kustomization.yaml", "resources: [untainted.yaml]\npatches:\n"+
@@ -54,25 +55,34 @@ func (s *dockerSuite) testUpWithDeadHost(t *testing.T) {
 			assert.Contains(c.t, c.runOn(containerNamed(deadHostWorker), fmt.Sprintf(patch, user, serverLabel, c.onlyWorker().Status.NodeRef.Name)), refusal)
 		}
 	})
-	c.stage(t, "the providers' host dies, and the spare replaces it", c.replaceProvidersHost)
-	c.stage(t, "the providers' host dies during an upgrade", func() {
-		if s.previous == s.current {
-			c.t.Skip("K3S_DIR has only one release")
+	c.attempt(t, "the policy keeps the namespaces", func() {
+		for _, namespace := range []string{"capi-system", "capi-k3s-bootstrap-system", "capi-k3s-control-plane-system", "capi-k3s-infrastructure-system", "cert-manager"} {
+			assert.Contains(c.t, c.run("! kubectl delete namespace --dry-run=server "+namespace), "manages itself")
 		}
-		token := c.tokens()
-		c.version, c.want.Version = s.current, s.current
-		c.run("(clusterctl k3s upgrade lab --version " + s.current + ` && echo exit 0 || echo "exit $?") >upgrade.log 2>&1 &`)
-		c.eventually("the first update", func(ctx context.Context) error {
-			return c.checkControlPlane(ctx, func(cp *controlplanev1.KThreesControlPlane) bool {
-				return cp.Annotations[controlplanev1.InPlaceUpdateAnnotation] != ""
-			})
-		})
-		c.interruptProviders()
-		require.Contains(c.t, c.follow("until grep -q ^exit upgrade.log; do sleep 1; done; cat upgrade.log"), "exit 0")
-		c.awaitReconnected()
-		assert.Equal(c.t, token, c.tokens())
-		c.follow("clusterctl k3s token verify lab")
 	})
+	c.stage(t, "the policy keeps the only server without a spare", c.keepOnlyServer)
+	c.stage(t, "up reinstalls Cluster API and cert-manager", c.repairProviders)
+	c.stage(t, "a spare replaces the only server", func() {
+		c.run("clusterctl k3s up lab --servers pi2")
+		server := c.servers()[0]
+		c.awaitReplaceable(&server, existinghosts.SpareHostReason)
+		c.run("kubectl delete machine --wait=false " + server.Name)
+		c.eventually("the deletion of the only server", func(ctx context.Context) error {
+			if err := c.at.Client.Get(ctx, client.ObjectKeyFromObject(&server), &server); err != nil {
+				return client.IgnoreNotFound(err)
+			}
+			return fmt.Errorf("its state is: %s", conditions.GetMessage(&server, clusterv1.MachineDeletingCondition))
+		})
+		c.awaitReconnected()
+		c.requireProvidersOnServers()
+	})
+	c.stage(t, "growth to three servers and a spare", func() {
+		c.run("clusterctl k3s up lab --servers pi1,pi2,pi3,pi4")
+		c.want.Servers = 3
+		c.awaitSpec(c.want)
+		c.requireProvidersOnServers()
+	})
+	c.stage(t, "the providers' host dies, and the spare replaces it", c.replaceProvidersHost)
 	c.stage(t, "the providers' host dies during a token rotation", func() {
 		previous := c.tokens()
 		c.requestRotation()
@@ -91,33 +101,29 @@ func (s *dockerSuite) testUpWithDeadHost(t *testing.T) {
 		c.requireRotated(previous)
 		c.follow("clusterctl k3s token verify lab")
 	})
-	c.attempt(t, "the policy keeps the namespaces", func() {
-		for _, namespace := range []string{"capi-system", "capi-k3s-bootstrap-system", "capi-k3s-control-plane-system", "capi-k3s-infrastructure-system", "cert-manager"} {
-			assert.Contains(c.t, c.run("! kubectl delete namespace --dry-run=server "+namespace), "manages itself")
+	c.stage(t, "the providers' host dies during an upgrade", func() {
+		if s.previous == s.current {
+			c.t.Skip("K3S_DIR has only one release")
 		}
+		token := c.tokens()
+		c.version, c.want.Version = s.current, s.current
+		c.run("(clusterctl k3s upgrade lab --version " + s.current + ` && echo exit 0 || echo "exit $?") >upgrade.log 2>&1 &`)
+		c.eventually("the first update", func(ctx context.Context) error {
+			return c.checkControlPlane(ctx, func(cp *controlplanev1.KThreesControlPlane) bool {
+				return cp.Annotations[controlplanev1.InPlaceUpdateAnnotation] != ""
+			})
+		})
+		c.interruptProviders()
+		require.Contains(c.t, c.follow("until grep -q ^exit upgrade.log; do sleep 1; done; cat upgrade.log"), "exit 0")
+		c.awaitReconnected()
+		assert.Equal(c.t, token, c.tokens())
+		c.follow("clusterctl k3s token verify lab")
 	})
-	c.stage(t, "up reinstalls Cluster API and cert-manager", c.repairProviders)
 	c.stage(t, "deleting all servers keeps the providers running", func() {
 		output := c.run("! kubectl delete machines --selector=cluster.x-k8s.io/control-plane --wait=false")
 		assert.Equal(c.t, 2, strings.Count(output, "is being deleted"), output)
-		c.run("kubectl scale kthreescontrolplane lab-control-plane --replicas=1")
-		c.want.Servers = 1
 		c.awaitReconnected()
 	})
-	c.stage(t, "a spare replaces the only server", func() {
-		server := c.servers()[0]
-		c.awaitReplaceable(&server, existinghosts.SpareHostReason)
-		c.run("kubectl delete machine --wait=false " + server.Name)
-		c.eventually("the deletion of the only server", func(ctx context.Context) error {
-			if err := c.at.Client.Get(ctx, client.ObjectKeyFromObject(&server), &server); err != nil {
-				return client.IgnoreNotFound(err)
-			}
-			return fmt.Errorf("its state is: %s", conditions.GetMessage(&server, clusterv1.MachineDeletingCondition))
-		})
-		c.awaitReconnected()
-		c.requireProvidersOnServers()
-	})
-	c.stage(t, "the policy keeps the only server without a spare", c.keepOnlyServer)
 	requireNoRequestForbidden(t, s.engine)
 }
 
@@ -284,7 +290,6 @@ kubectl patch cluster lab --type=merge --patch='{"spec":{"paused":null}}'`
 // keepOnlyServer also undoes a deletion that v0.9.0 has allowed.
 func (c *runbookCluster) keepOnlyServer() {
 	server := c.servers()[0]
-	c.run(`kubectl delete $(kubectl get kthreessshhosts --output=jsonpath='{range .items[?(@.status.state!="Claimed")]}kthreessshhost/{.metadata.name} {end}')`)
 	c.awaitReplaceable(&server, existinghosts.NoSpareHostReason)
 	assert.Contains(c.t, c.run("! kubectl delete machine --dry-run=server "+server.Name), "First add a host")
 
