@@ -278,15 +278,6 @@ func (c *upCluster) awaitReplaceable(server *clusterv1.Machine, reason string) {
 		server.Spec.InfrastructureRef.Name, reason))
 }
 
-// undoDeletion creates a deleted server's Machine again, as clusterctl move would.
-const undoDeletion = `kubectl patch cluster lab --type=merge --patch='{"spec":{"paused":true}}'
-kubectl wait --for=condition=Paused machine/$MACHINE kthreescontrolplane/lab-control-plane --timeout=2m
-kubectl get machine $MACHINE --output=yaml | sed '/^status:/,$d; /^  deletion\(Timestamp\|GracePeriodSeconds\):/d; /^  resourceVersion:/d' >machine.yaml
-kubectl patch kthreessshmachine/$MACHINE kthreesconfig/$MACHINE --type=merge --patch='{"metadata":{"ownerReferences":null}}'
-kubectl patch machine $MACHINE --type=merge --patch='{"metadata":{"finalizers":null}}'
-kubectl create -f machine.yaml
-kubectl patch cluster lab --type=merge --patch='{"spec":{"paused":null}}'`
-
 // keepOnlyServer also undoes a deletion that v0.9.0 has allowed.
 func (c *runbookCluster) keepOnlyServer() {
 	server := c.servers()[0]
@@ -299,7 +290,7 @@ func (c *runbookCluster) keepOnlyServer() {
 kubectl delete validatingadmissionpolicybinding k3s-self-management-replacement
 until kubectl delete machine $MACHINE --wait=false; do sleep 1; done
 until [ "$(kubectl get machines --selector=cluster.x-k8s.io/control-plane --output=name | wc -l)" = 2 ]; do sleep 1; done
-` + undoDeletion)
+` + readSection(c.t, "self-managed-providers.md", "Undo the deletion of the only server").sh[0])
 	c.awaitReconnected()
 	assert.Equal(c.t, server.Spec.ProviderID, c.servers()[0].Spec.ProviderID)
 	assert.Equal(c.t, runs, c.k3sRunsOn(container))
