@@ -19,6 +19,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/etcd"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/token"
@@ -153,6 +154,11 @@ func (a *modelAPI) Patch(_ context.Context, object client.Object, _ client.Patch
 	case *bootstrapv1.KThreesConfig:
 		a.m.patchConfig(o)
 	case *clusterv1.Machine:
+		// The model has no drain, and does not store this change.
+		if etcd.HasHook(o) {
+			a.m.recordWrite("excludes Machine %s from the drain", o.Name)
+			break
+		}
 		// The scope shares its Machines with the model, so the change is already there.
 		a.m.recordWrite("removes the hook from Machine %s", o.Name)
 	default:

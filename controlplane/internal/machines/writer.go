@@ -89,7 +89,7 @@ func (w *Writer) keepLastServersUndrained(ctx context.Context) error {
 	if len(w.Active()) > 0 {
 		return nil
 	}
-	for _, machine := range w.Deleting().Filter(etcd.HasHook) {
+	for _, machine := range w.Deleting().Filter(etcd.HasHook).SortedByCreationTimestamp() {
 		if metav1.HasAnnotation(machine.ObjectMeta, clusterv1.ExcludeNodeDrainingAnnotation) {
 			continue
 		}
