@@ -1,7 +1,6 @@
 package up
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -38,7 +37,7 @@ type authorization struct {
 	State      hostState `json:"state"`
 }
 
-// hostState is what is known of an entry's host. No state skips a host that accepts a login.
+// hostState is what is known of an entry's host. "down" tries to log in whatever the state.
 type hostState string
 
 const (
@@ -47,18 +46,20 @@ const (
 	// revoked means that a host has left and refuses the key. It may still have data, until a login with the user's key shows otherwise.
 	revoked hostState = "revoked"
 
-	// cleaned means that an unfinished "down" has verified the host. Only the user sets gone.
+	// cleaned means that an unfinished "down" has verified the host.
 	cleaned hostState = "cleaned"
-	gone    hostState = "gone"
+
+	// gone means that the user has given the host up. "up" no longer logs in to it.
+	gone hostState = "gone"
 )
 
 func (a authorization) isFor(spec infrav1.KThreesSSHHostSpec) bool {
-	return a.Address == spec.Address && a.User == cmp.Or(spec.User, "root")
+	return a.Address == spec.Address && a.User == userOf(spec)
 }
 
 // isSameHost also recognizes a host at a different address, by its name and its host key.
 func (a authorization) isSameHost(name string, spec infrav1.KThreesSSHHostSpec, knownHosts []byte) bool {
-	hasSameLogin := a.Host == name && a.User == cmp.Or(spec.User, "root")
+	hasSameLogin := a.Host == name && a.User == userOf(spec)
 	return a.isFor(spec) || (hasSameLogin && sharesHostKey(a.KnownHosts, string(knownHosts)))
 }
 
@@ -178,7 +179,7 @@ func (a *authorizations) add(name string, spec infrav1.KThreesSSHHostSpec, known
 
 func (a *authorizations) newEntry(name string, spec infrav1.KThreesSSHHostSpec, knownHosts []byte, key string) authorization {
 	return authorization{
-		Host: name, Address: spec.Address, User: cmp.Or(spec.User, "root"), KnownHosts: string(knownHosts), ClusterID: a.clusterID, Key: key, State: authorized,
+		Host: name, Address: spec.Address, User: userOf(spec), KnownHosts: string(knownHosts), ClusterID: a.clusterID, Key: key, State: authorized,
 	}
 }
 

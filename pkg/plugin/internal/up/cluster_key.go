@@ -183,7 +183,7 @@ func (r *run) keepsKey(h *host, object *infrav1.KThreesSSHHost, secret, clusterK
 	if object == nil {
 		return false
 	}
-	if own, providers := cmp.Or(h.spec.User, "root"), cmp.Or(object.Spec.User, "root"); own != providers {
+	if own, providers := userOf(h.spec), userOf(object.Spec); own != providers {
 		r.progress.say(h.name, "Warning: its SSH key stays as it is, because the cluster logs in as %s, and you as %s. Log in as %[1]s, or first run: %[3]s",
 			providers, own, r.client.Kubectl("patch", "kthreessshhost", h.name, "--namespace", object.Namespace, "--type=merge", fmt.Sprintf(`--patch={"spec":{"user":%q}}`, own)))
 		return true

@@ -40,8 +40,10 @@ func (r *run) checkResumable(ctx context.Context) error {
 	b := r.blueprint
 	endpoint := k3s.EndpointOf(b.cluster)
 	for _, listed := range b.hosts {
-		if h := r.host(listed.Name); h == nil || h.spec.Address != listed.Spec.Address || cmp.Or(h.spec.User, "root") != cmp.Or(listed.Spec.User, "root") {
-			err := fmt.Errorf("%s belongs to an unfinished command with the host %s=%s@%s: add that host", b.file, listed.Name, cmp.Or(listed.Spec.User, "root"), listed.Spec.Address)
+		h := r.host(listed.Name)
+		hasSameLogin := h != nil && h.spec.Address == listed.Spec.Address && userOf(h.spec) == userOf(listed.Spec)
+		if !hasSameLogin {
+			err := fmt.Errorf("%s belongs to an unfinished command with the host %s=%s@%s: add that host", b.file, listed.Name, userOf(listed.Spec), listed.Spec.Address)
 			if r.mode == resumedRecovery {
 				return fmt.Errorf("%w. %s", err, r.adviceForLostHost())
 			}

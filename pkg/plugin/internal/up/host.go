@@ -81,6 +81,9 @@ type description struct {
 	givenUp string
 }
 
+// userOf returns the account for SSH, with the API's default.
+func userOf(spec infrav1.KThreesSSHHostSpec) string { return cmp.Or(spec.User, "root") }
+
 // hasAttempt reports whether the host's claim is that of a restored server whose recovery can be canceled.
 func (h *host) hasAttempt() bool { return slices.Contains(h.attempts, h.report.Claim) }
 

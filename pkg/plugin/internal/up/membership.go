@@ -1,7 +1,6 @@
 package up
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -20,10 +19,12 @@ func (r *run) checkMembership(h *host) error {
 		own = append(own, r.newest)
 	}
 	isOwn := func(id string) bool { return slices.ContainsFunc(own, func(b *blueprint) bool { return b.id() == id }) }
+	isAssigned := h.membership.ClusterID != ""
+	hasOwnClaim := h.belongsTo(b) || b.releases(h)
 	switch {
-	case isOwn(h.membership.ClusterID) && h.membership.ClusterID != "", h.belongsTo(b), b.releases(h):
+	case hasOwnClaim, isAssigned && isOwn(h.membership.ClusterID):
 		return nil
-	case h.membership.ClusterID != "":
+	case isAssigned:
 		return foreignHostError(h.membership.ClusterName)
 	}
 	// v0.9.0 assigned no hosts, and recorded no keys.
@@ -91,7 +92,7 @@ func (r *run) authorize(ctx context.Context, h *host) error {
 		return err
 	}
 	if added {
-		r.progress.say(h.name, "Added the cluster's own SSH key to ~%s/.ssh/authorized_keys", cmp.Or(h.spec.User, "root"))
+		r.progress.say(h.name, "Added the cluster's own SSH key to ~%s/.ssh/authorized_keys", userOf(h.spec))
 	}
 	// The server may read a different file.
 	connection, err := h.login(ctx, "the cluster's key "+b.publicKey(), b.clusterKey())

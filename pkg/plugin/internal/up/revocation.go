@@ -1,7 +1,6 @@
 package up
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -129,7 +128,7 @@ func (r *run) revoke(ctx context.Context, stale revocation) error {
 		// The host has a new address or a new name, and its other entries cover its key.
 		stale.hasLeft = false
 		stale.keys = slices.DeleteFunc(slices.Clone(stale.keys), func(key string) bool {
-			return stale.User == cmp.Or(current.Spec.User, "root") && b.usesKeyOn(current, key)
+			return stale.User == userOf(current.Spec) && b.usesKeyOn(current, key)
 		})
 	}
 	operation := hostops.Revoke

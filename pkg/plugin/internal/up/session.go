@@ -1,7 +1,6 @@
 package up
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -184,7 +183,7 @@ func (s *session) addLogin(h *host, b *blueprint, knownHosts []byte, own ssh.Sig
 func (s *session) commandWithHosts(b *blueprint) string {
 	var servers, workers []string
 	for _, object := range b.ownHosts() {
-		argument := object.Name + "=" + cmp.Or(object.Spec.User, "root") + "@" + strings.TrimSuffix(object.Spec.Address, ":22")
+		argument := object.Name + "=" + userOf(object.Spec) + "@" + strings.TrimSuffix(object.Spec.Address, ":22")
 		if object.Spec.Pool == b.serverPool() {
 			servers = append(servers, argument)
 		} else {
