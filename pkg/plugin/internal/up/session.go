@@ -65,10 +65,10 @@ type systems struct {
 	clusterctl func(ctx context.Context, args ...string) error
 }
 
-func realSystems() systems {
+func (s *session) realSystems() systems {
 	home, _ := os.UserHomeDir() // Without one, no host key is found.
 	cache, _ := os.UserCacheDir()
-	return systems{home: home, cache: cache, build: findBuild(), connect: target.Access.Connect, serverCA: fetchServerCA, clusterctl: runClusterctl}
+	return systems{home: home, cache: cache, build: findBuild(), connect: target.Access.Connect, serverCA: fetchServerCA, clusterctl: s.runClusterctl}
 }
 
 func fetchServerCA(ctx context.Context, endpoint k3s.Endpoint) []byte {
@@ -99,7 +99,7 @@ func (s *session) begin(c *cli.Env, cmd *cobra.Command, args []string) error {
 		return fmt.Errorf("this command uses no management cluster, and only the file %s.kubeconfig: remove --kubeconfig and --kubeconfig-context", args[0])
 	}
 	if s.connect == nil {
-		s.systems = realSystems()
+		s.systems = s.realSystems()
 	}
 	s.name = args[0]
 	s.namespace = c.Access.Namespace
