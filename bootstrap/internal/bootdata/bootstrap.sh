@@ -244,6 +244,8 @@ boot_prepare() {
 		boot_try=$((boot_try + 1))
 		sleep 15
 	done
+	# This step follows the installation, because the service may have flags that set the address.
+	[ ! -e "$boot_dir/node-ip.sh" ] || sh "$boot_dir/node-ip.sh" "$boot_data" || boot_fail "node-ip could not be written"
 	# If this variable is set, the K3s binary keeps the SELinux label of the temporary directory, and systemd cannot run it.
 	[ "${INSTALL_K3S_SKIP_SELINUX_RPM:-}" != true ] || ! command -v restorecon >/dev/null ||
 		restorecon "$(command -v "${INSTALL_K3S_BIN_DIR:+$INSTALL_K3S_BIN_DIR/}k3s")" || true

@@ -248,7 +248,7 @@ func (m Machine) generatedFiles() ([]File, error) {
 	}
 	files = append(files, m.renewFiles()...)
 	files = append(files, m.removalFiles()...)
-	files = append(files, m.handOverFiles()...)
+	files = append(files, m.virtualIPFiles()...)
 	files = append(files, m.backdateFiles()...)
 	files = append(files, m.trustFiles()...)
 	files = append(files, m.joinFiles()...)

@@ -14,6 +14,7 @@ begin() {
 ENDPOINT_INTERFACE=$(endpoint_interface)
 export ENDPOINT_INTERFACE
 
+# On the interface of the default route, a server with kube-vip gets its node-ip later, from the bootstrap script.
 write_host_settings() {
 	mkdir -p /etc/rancher/k3s/config.yaml.d
 	file=/etc/rancher/k3s/config.yaml.d/zz-host.yaml

@@ -1,9 +1,9 @@
-// Package virtualip moves kube-vip's address away from a server that is about to stop. Otherwise the endpoint would be unreachable until
-// kube-vip's Lease has expired.
+// Package virtualip has the shell code for a server with kube-vip. It moves kube-vip's address away from a server that is about to stop,
+// because the endpoint would be unreachable until kube-vip's Lease has expired. It also keeps K3s from taking that address as its own.
 package virtualip
 
 import (
-	_ "embed" // For the script.
+	_ "embed" // For the scripts.
 	"slices"
 	"strings"
 
@@ -14,6 +14,17 @@ import (
 //
 //go:embed hand_over.sh
 var Function string
+
+// NodeIP defines the shell function "node_ip_settings DATA-DIR", which prints the content for the drop-in file $node_ip_file.
+//
+//go:embed node_ip.sh
+var NodeIP string
+
+//go:embed pin.sh
+var pin string
+
+// PinNodeIP defines the shell function "pin_node_ip DATA-DIR", with which a node task writes that file.
+var PinNodeIP = NodeIP + pin
 
 // Configured reports whether the files and the preK3sCommands of a spec run kube-vip. A flavor with VIRTUAL_IP=false has its file, but
 // also a command that removes it.

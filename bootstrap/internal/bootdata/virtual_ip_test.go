@@ -9,7 +9,7 @@ import (
 	"github.com/capk3s/capk3s/test/taskhost"
 )
 
-func TestPlan_OnlyServersWithKubeVIPHandOverTheirAddress(t *testing.T) {
+func TestPlan_OnlyServersWithKubeVIPHandOverAndPinTheirAddress(t *testing.T) {
 	withKubeVIP := func(role Role) Machine {
 		m := testMachine(role)
 		m.specFiles = []bootstrapv1.File{{Path: "/var/lib/rancher/k3s/agent/pod-manifests/kube-vip.yaml"}}
@@ -19,9 +19,11 @@ func TestPlan_OnlyServersWithKubeVIPHandOverTheirAddress(t *testing.T) {
 		got := planOf(t, withKubeVIP(role))
 		assert.Equal(t, "[Service]\nExecStop=-/bin/sh "+handOverPath+" /var/lib/rancher/k3s\n", contentOf(t, got, handOverDropInPath), role)
 		assert.Equal(t, string(handOverScript), contentOf(t, got, handOverPath), role)
+		assert.Equal(t, string(nodeIPScript), contentOf(t, got, nodeIPPath), role)
 	}
 	for _, m := range []Machine{withKubeVIP(Worker), testMachine(JoiningServer)} {
 		assert.Nil(t, fileAt(planOf(t, m), handOverDropInPath), m.Role)
+		assert.Nil(t, fileAt(planOf(t, m), nodeIPPath), m.Role)
 	}
 }
 
