@@ -11,6 +11,7 @@ await_ready() {
 systemctl start --no-block k3s.service
 await_ready
 if [ "$(current)" != "$next" ]; then
+	pin_node_ip "$TASK_DATA_DIR"
 	write "$state/requested" "$next"
 	hand_over_virtual_ip "$TASK_DATA_DIR"
 	# This command fails if the first attempt fails. systemd then tries the other candidates.

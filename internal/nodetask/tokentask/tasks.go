@@ -87,7 +87,7 @@ func Stage(id string, previous, next Pair) nodetask.Task {
 // Restart restarts K3s with next, unless it already runs with next, and waits until it is ready. It fails with NotStagedReason or
 // FellBackReason.
 func Restart(id string, next Pair) nodetask.Task {
-	return nodetask.Task{ID: id, Script: script(virtualip.Function + restartScript), Inputs: next.inputs("next")}
+	return nodetask.Task{ID: id, Script: script(virtualip.Function + virtualip.PinNodeIP + restartScript), Inputs: next.inputs("next")}
 }
 
 // Finish writes next into the K3s configuration, and removes the selector and all pairs. It succeeds on a server that was never

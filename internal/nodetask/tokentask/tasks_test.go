@@ -120,6 +120,16 @@ func TestRestart_HandsOverTheVirtualIPFirst(t *testing.T) {
 	assert.Equal(t, []string{taskhost.HandOver, "new"}, s.starts())
 }
 
+func TestRestart_GivesAServerWithKubeVIPItsEtcdAddress(t *testing.T) {
+	t.Parallel()
+	s := newServer(t)
+	s.HoldVirtualIP()
+	s.succeed(Stage("", previous, next))
+	s.reencrypt("new")
+	s.succeed(Restart("", next), Finish("", next))
+	assert.Contains(t, s.Read(taskhost.NodeIPFile), taskhost.OwnNodeIP)
+}
+
 func TestSelector_FindsTheTokenOfTheDatastore(t *testing.T) {
 	t.Parallel()
 	s := newServer(t)

@@ -94,13 +94,20 @@ stop() {
 	systemctl stop "$unit" || fail StopFailed "Cannot stop $unit."
 }
 
+# A server from before v0.10.0 has no node-ip. It gets the setting before and after the exchange, which may remove or add kube-vip.
+pin_server_address() {
+	[ "$unit" != k3s.service ] || pin_node_ip "$TASK_DATA_DIR"
+}
+
 exchange_next() {
+	pin_server_address
 	stop
 	if $rewind && [ ! -e "$state/copied" ]; then
 		each_database copy_directory
 		write "$state/copied" ""
 	fi
 	each_file use_next switch
+	pin_server_address
 }
 
 exchange_previous() {

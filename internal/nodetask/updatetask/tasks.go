@@ -151,7 +151,8 @@ func Stage(u Update) nodetask.Task {
 // RolledBackReason, RewoundReason or StartFailedReason. Any other reason means that K3s was not stopped and no file was exchanged.
 // Until Finish has run, a repeated Switch returns the same result.
 func Switch(u Update) nodetask.Task {
-	return nodetask.Task{ID: SwitchID(u.ID), Script: script(checkFunctions, logFunctions, healthFunctions, virtualip.Function, switchScript), Inputs: u.inputs()}
+	text := script(checkFunctions, logFunctions, healthFunctions, virtualip.Function, virtualip.PinNodeIP, switchScript)
+	return nodetask.Task{ID: SwitchID(u.ID), Script: text, Inputs: u.inputs()}
 }
 
 // SwitchID returns the task ID of Switch for the update with the given ID.

@@ -133,3 +133,14 @@ func TestSwitch_HandsOverTheVirtualIPBeforeItStopsAServer(t *testing.T) {
 	require.Equal(t, succeeded, h.apply())
 	assert.Equal(t, []string{taskhost.HandOver, "stop", nextStart}, h.starts())
 }
+
+func TestSwitch_GivesAServerWithKubeVIPItsEtcdAddressBeforeItStops(t *testing.T) {
+	t.Parallel()
+	h := newServer(t, "")
+	h.HoldVirtualIP()
+	h.Write(taskhost.Hook, `[ "$1" != stop ] || cp `+taskhost.NodeIPFile+` /test/at-stop`)
+	require.Equal(t, succeeded, h.apply())
+	assert.Contains(t, h.Read("/test/at-stop"), taskhost.OwnNodeIP)
+	assert.Equal(t, []string{nextStart}, h.starts())
+	assert.Contains(t, h.Read(taskhost.NodeIPFile), taskhost.OwnNodeIP)
+}
