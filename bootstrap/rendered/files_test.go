@@ -65,6 +65,8 @@ func TestUpdateChanges_KeepsWhatACommandDidToAStaticPod(t *testing.T) {
 		"an unedited file":          {host: pod, desired: edit("v1", "v2"), want: edit("v1", "v2")},
 		"an edited line":            {host: edit("none", "eth1"), desired: edit("v1", "v2"), want: edit("v1", "v2", "none", "eth1")},
 		"a second attempt":          {host: edit("v1", "v2", "none", "eth1"), desired: edit("v1", "v2"), want: edit("v1", "v2", "none", "eth1")},
+		"an added line, again":      {host: edit("none", "eth1") + "c: d\n", desired: pod + "c: d\n", want: edit("none", "eth1") + "c: d\n"},
+		"the user's new line":       {host: pod + "a: b\n", desired: pod + "c: d\n", err: "conflicts with the new content"},
 		"a removed file":            {desired: edit("v1", "v2")},
 		"a change of that line":     {host: edit("none", "eth1"), desired: edit("none", "eth2"), err: "conflicts with the new content"},
 		"content that is not a Pod": {host: pod, desired: "kind: Secret", err: "is not the manifest of a Pod"},

@@ -45,6 +45,9 @@ func Merge(base, host, next string) (string, error) {
 		return next, nil
 	}
 	if len(hostLines) != len(baseLines) {
+		if isMerged(baseLines, hostLines, merged) {
+			return host, nil
+		}
 		return "", errConflict
 	}
 	for i, line := range baseLines {
@@ -57,6 +60,13 @@ func Merge(base, host, next string) (string, error) {
 		}
 	}
 	return strings.Join(merged, "\n"), nil
+}
+
+// isMerged reports whether host is next with edits of lines that base has too, as after an update that added or removed lines.
+func isMerged(base, host, next []string) bool {
+	return slices.EqualFunc(host, next, func(edited, line string) bool {
+		return edited == line || count(base, line) == 1 && !slices.Contains(base, edited)
+	})
 }
 
 func count(lines []string, line string) (n int) {
