@@ -247,6 +247,7 @@ spec:
                     - {name: vip_retryperiod, value: "2"}
                     - {name: cp_namespace, value: kube-system}
                     securityContext:
+                      seLinuxOptions: {type: spc_t} # With SELinux, an ordinary container cannot read the files of K3s.
                       capabilities:
                         drop: [ALL]
                         add: [NET_ADMIN, NET_RAW]

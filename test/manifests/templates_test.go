@@ -308,6 +308,7 @@ func requireVirtualAddress(t *testing.T, namespace string, config bootstrapv1.KT
 	convert(t, objs[0].Object, pod)
 	require.Equal(t, []corev1.HostAlias{{IP: "127.0.0.1", Hostnames: []string{"kubernetes"}}}, pod.Spec.HostAliases, "it calls this name")
 	require.Contains(t, pod.Spec.Containers[0].Env, corev1.EnvVar{Name: "address", Value: templateVariables["CONTROL_PLANE_ENDPOINT_IP"]})
+	require.Equal(t, &corev1.SELinuxOptions{Type: "spc_t"}, pod.Spec.Containers[0].SecurityContext.SELinuxOptions)
 }
 
 func fileAt(t *testing.T, config bootstrapv1.KThreesConfigSpec, path string) string {
