@@ -71,9 +71,9 @@ install_task() {
 		printf %s "$2" | base64 -d >"$task$new/$1" || cannot_write "$task"
 		shift 2
 	done
-	find "$task$new" -exec sync {} + || cannot_write "$task"
+	flush_trees "$task$new" || cannot_write "$task"
 	write_unit "$units/$unit" "$text"
-	{ systemctl enable --quiet "$unit" && sync "$units/multi-user.target.wants" "$units"; } ||
+	{ systemctl enable --quiet "$unit" && flush "$units/multi-user.target.wants" "$units"; } ||
 		fail EnableFailed "Cannot enable $unit. Make sure that $units is writable and that systemd responds."
 	if [ -d "$task" ]; then
 		# The previous task has a result, but its unit may still be active, in which case start would do nothing.

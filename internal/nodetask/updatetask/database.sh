@@ -20,7 +20,7 @@ discard_copy() {
 # copy_directory keeps the modification times, which K3s compares with those in the datastore.
 copy_directory() {
 	discard_copy
-	{ cp -a "$directory" "$copy" && find "$copy" ! -type l -exec sync {} + && sync "${copy%/*}"; } || cannot_write "$copy"
+	{ cp -a "$directory" "$copy" && flush_trees "$copy" && flush "${copy%/*}"; } || cannot_write "$copy"
 }
 
 use_copy() {

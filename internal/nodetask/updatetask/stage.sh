@@ -78,7 +78,7 @@ record() {
 		number=binary source=$TASK_INPUTS/binary path=$binary
 		record_file
 	fi
-	find "$state$new" -exec sync {} + || cannot_write "$state"
+	flush_trees "$state$new" || cannot_write "$state"
 	commit "$state"
 }
 
@@ -89,7 +89,7 @@ seal() {
 	else
 		chmod "$1" "$stem.capk3s-next"
 	fi || cannot_write "$path"
-	sync "$stem.capk3s-next" "${path%/*}" || cannot_write "$path"
+	flush "$stem.capk3s-next" "${path%/*}" || cannot_write "$path"
 }
 
 stage_input() {
@@ -97,7 +97,7 @@ stage_input() {
 	until [ -d "${path%/*}" ]; do
 		parent=$(existing_ancestor "$path")
 		rest=${path#"${parent%/}"/}
-		{ mkdir -m 755 "${parent%/}/${rest%%/*}" && sync "$parent"; } || cannot_write "$path"
+		{ mkdir -m 755 "${parent%/}/${rest%%/*}" && flush "$parent"; } || cannot_write "$path"
 	done
 	cat "$source-content" >"$stem.capk3s-next" || cannot_write "$path"
 	seal "$(cat "$source-mode")"

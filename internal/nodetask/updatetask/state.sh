@@ -29,7 +29,7 @@ exists() {
 
 # rename FROM TO renames a file or directory within its directory. Unlike a write, it works on a full disk.
 rename() {
-	{ mv -fT "$1" "$2" && sync "${2%/*}"; } || cannot_write "$2"
+	{ mv -fT "$1" "$2" && flush "${2%/*}"; } || cannot_write "$2"
 }
 
 # phase prints the progress of the update, or nothing if there is no update. The phase is the name of an empty file, so that it can

@@ -20,7 +20,7 @@ link_file() {
 		rm -f "$stem.capk3s-switch" "$stem.capk3s-previous" "$stem.capk3s-revert" &&
 			{ [ -e "$entry/remove" ] || ln "$stem.capk3s-next" "$stem.capk3s-switch"; } &&
 			{ ! exists "$path" || { ln "$path" "$stem.capk3s-previous" && ln "$path" "$stem.capk3s-revert"; }; } &&
-			sync "${path%/*}"
+			flush "${path%/*}"
 	} || cannot_write "$path"
 }
 
@@ -33,7 +33,7 @@ each_unpacked() {
 
 seal_unpacked() {
 	relabel -R "$1"
-	find "$1" "${1%/*}" ! -type l -exec sync {} + || cannot_write "$1"
+	flush_trees "$1" "${1%/*}" || cannot_write "$1"
 }
 
 # unpack makes the new binary unpack its programs, which would otherwise prolong the downtime. Stage must not do so, because K3s also
