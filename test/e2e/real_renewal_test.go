@@ -20,7 +20,12 @@ import (
 	"github.com/capk3s/capk3s/test/environment"
 )
 
-const kubeletCertificate = "/var/lib/rancher/k3s/agent/client-kubelet.crt"
+const (
+	kubeletCertificate = "/var/lib/rancher/k3s/agent/client-kubelet.crt"
+
+	// virtualIPProcesses are the arguments with which pkill selects kube-vip or its stand-in.
+	virtualIPProcesses = `-f '^/kube-vip|^sh -c # Stands'`
+)
 
 // testVirtualIP follows three servers with a virtual IP through a renewal of certificates and the loss of their quorum.
 func (s *dockerSuite) testVirtualIP(t *testing.T) {
@@ -32,6 +37,11 @@ func (s *dockerSuite) testVirtualIP(t *testing.T) {
 	c.awaitSpec(want)
 	c.awaitMovable()
 
+	c.scenario(t, "node-ip", func() {
+		c.requireNodeIPAfterRotation()
+		c.requireRestartWithVirtualIPFirst()
+		c.awaitSpec(want)
+	})
 	c.scenario(t, "renewal after a token rotation and a reboot", func() {
 		c.rotateTokens()
 		c.reboot("host-4")
@@ -112,11 +122,10 @@ func (c *siteCluster) requireHandoverInRenewal() {
 // previous leader that resumes announces the address again until its Lease renewal times out.
 func (c *siteCluster) moveEndpointTo(host string) {
 	c.t.Helper()
-	const processes = `-f '^/kube-vip|^sh -c # Stands'`
 	for _, other := range c.serverHosts() {
 		if other.Name() != host {
-			c.runOn(other.Name(), "pkill -STOP "+processes+"; ip address flush to 192.0.2.10/32")
-			defer c.runOn(other.Name(), "pkill -KILL "+processes)
+			c.runOn(other.Name(), "pkill -STOP "+virtualIPProcesses+"; ip address flush to 192.0.2.10/32")
+			defer c.runOn(other.Name(), "pkill -KILL "+virtualIPProcesses)
 		}
 	}
 	c.runOn(host, "until ip address | grep -q 192.0.2.10/; do sleep 1; done")
