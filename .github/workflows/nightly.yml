@@ -123,12 +123,21 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        group: [quick-start, class, rotations, failures|held, in-place, own-host|cloud-init, datastore, takeover|hosted|hosted-three, readme|settings|keys, ssh-one|ssh, ssh-recovery, virtual-ip, nat, faults]
+        group: [quick-start, class, rotations, failures|held, in-place, own-host|cloud-init, datastore, takeover|hosted|hosted-three, readme|settings|keys,
+          ssh-one|ssh, ssh-recovery, virtual-ip, nat, site-one, site-three, site-repair, first-cluster, up-one, up-three, up-runbooks, up-dead-host, up-previous, faults]
+    env: {INPUTS: /var/tmp/inputs}
     steps:
     - uses: actions/checkout@v6
+      with: {fetch-depth: 0} # up-previous builds a released commit.
     - uses: actions/setup-go@v6
       with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
-    - run: sudo make test-real PATH="$PATH" GROUP='${{ matrix.group }}'
+    - uses: azure/setup-helm@v4
+      with: {version: v4.2.0}
+    - run: .github/download-inputs.sh "$INPUTS"
+      if: matrix.group != 'faults'
+    - run: >-
+        sudo make test-real PATH="$PATH" GROUP='${{ matrix.group }}'
+        KUBE_VIP_DIR="$INPUTS" LOCAL_PATH_DIR="$INPUTS" CERT_MANAGER_DIR="$INPUTS" CERT_MANAGER_CHART="$INPUTS/cert-manager"
       if: matrix.group != 'faults'
     - run: sudo make test-faults PATH="$PATH" SEED=0
       if: matrix.group == 'faults'
