@@ -44,6 +44,7 @@ nav:
 - Recover:
   - Disaster recovery: disaster-recovery.md
   - Troubleshooting: troubleshooting.md
+  - If up does not finish: up-troubleshooting.md
   - etcd health: etcd.md
   - Restore: restore.md
   - Snapshots: snapshots.md

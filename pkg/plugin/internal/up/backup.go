@@ -50,7 +50,7 @@ func (r *run) checkAPI(ctx context.Context) error {
 		if found := r.diagnose(ctx); !found.fault.hasWorkingServer() {
 			return fmt.Errorf("the API of cluster %s has failed: %w. %s", r.name, err, found.advice)
 		}
-		return fmt.Errorf("the API of cluster %s has failed: %w. If %s has expired, move it away", r.name, err, r.kubeconfigFile())
+		return fmt.Errorf("the API of cluster %s has failed: %w", r.name, r.explainAPIError(err))
 	}
 	return nil
 }

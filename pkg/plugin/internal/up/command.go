@@ -8,6 +8,7 @@ package up
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"strings"
 	"time"
@@ -80,10 +81,15 @@ the previous servers.`,
 				return err
 			}
 			defer r.end()
-			if err := r.upWithin(cmd.Context(), c.Out); err != nil || r.dryRun {
-				return err
+			r.progress.useClock(c.Now)
+			r.startLog(cmd, c.Out)
+			err := r.upWithin(cmd.Context(), c.Out)
+			if err == nil && !r.dryRun {
+				err = r.printOutcome(*c)
 			}
-			return c.Print(r.outcome)
+			err = r.progress.secrets.Error(err)
+			r.endLog(err)
+			return err
 		},
 	}
 	flags := cmd.Flags()
@@ -129,13 +135,19 @@ func (r *run) upWithin(ctx context.Context, manifest io.Writer) error {
 	if r.mode == recovery || r.mode == resumedRecovery {
 		resume += ". Until the recovery has finished, admission webhooks may be bypassed"
 	}
-	switch {
+	if r.blueprint != nil {
+		r.progress.hideSecretsOf(r.blueprint)
+	}
+	switch stopped, isStopped := errors.AsType[*stallError](err); {
 	case err == nil:
 		return nil
+	case isStopped:
+		return fmt.Errorf("%w\n%s%s", stopped, strings.TrimSpace(resume+"\n"+stopped.wayOut), r.progress.log.hint())
 	case ctx.Err() != nil:
 		return errors.New("the command was interrupted. " + resume)
 	case limited.Err() != nil:
-		return &cli.TimeoutError{Timeout: r.timeout, Awaited: "cluster " + r.name, State: strings.TrimSuffix(r.progress.latest(), ".") + ". " + resume}
+		state := strings.TrimSuffix(r.progress.latest(), ".") + ". " + resume + r.progress.log.hint()
+		return &cli.TimeoutError{Timeout: r.timeout, Awaited: "cluster " + r.name, State: state}
 	}
 	return err
 }

@@ -3,10 +3,15 @@ package up
 import (
 	"cmp"
 	"context"
+	"crypto/x509"
 	"errors"
 	"fmt"
+	"net"
+	"net/url"
 	"slices"
 	"strings"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
@@ -89,6 +94,46 @@ func (s survey) diagnose() diagnosis {
 	}
 	return diagnosis{lostServers, fmt.Sprintf("The servers are lost: the cluster's data is no longer on %s. To recover the cluster, run: clusterctl k3s up %s",
 		names(withoutData), output.ShellWords(s.cluster, "--snapshot", cmp.Or(s.snapshot, "SNAPSHOT")))}
+}
+
+// explainAPIError adds the remedy to the error of a request with the cluster's kubeconfig, if one is known. It returns nil for nil.
+func (s *session) explainAPIError(err error) error {
+	if advice := s.adviceForAPIError(err); advice != "" {
+		return fmt.Errorf("%w. %s", err, advice)
+	}
+	return err
+}
+
+func (s *session) adviceForAPIError(err error) string {
+	invalid, isInvalid := errors.AsType[x509.CertificateInvalidError](err)
+	switch {
+	case err == nil:
+		return ""
+	case isUnauthenticated(err):
+		return fmt.Sprintf("If %s has expired, move it away", s.kubeconfigFile())
+	case isInvalid && invalid.Reason == x509.Expired:
+		return "Check the clocks of this computer and of the servers. If they are correct, restart K3s, which renews its certificate"
+	case errors.As(err, new(x509.UnknownAuthorityError)):
+		return "Check that no other cluster, device or proxy responds at the endpoint"
+	case strings.Contains(err.Error(), "proxyconnect"):
+		return "This computer uses a proxy. Add the endpoint's host to NO_PROXY, or unset HTTPS_PROXY"
+	case isUnconnected(err):
+		return "Check that the firewalls allow this port, and that kube-vip or your load balancer serves the endpoint"
+	}
+	return ""
+}
+
+// isUnauthenticated reports whether a server has refused the kubeconfig's certificate, with a status or in the TLS handshake.
+func isUnauthenticated(err error) bool {
+	alert, isNetwork := errors.AsType[*net.OpError](err)
+	return apierrors.IsUnauthorized(err) || (isNetwork && alert.Op == "remote error" && strings.Contains(alert.Error(), "certificate"))
+}
+
+// isUnconnected reports whether a request has failed without any response.
+func isUnconnected(err error) bool {
+	failed, isNetwork := errors.AsType[*net.OpError](err)
+	request, isRequest := errors.AsType[*url.Error](err)
+	return isRejection(err) || (isNetwork && failed.Op == "dial") || (isRequest && request.Timeout())
 }
 
 // checkEndpoint returns an error with a diagnosis unless a server responds at the endpoint.

@@ -16,7 +16,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// The files of a cluster are NAME.kubeconfig, NAME.authorizations, the backups NAME-TIME.age, and their snapshots NAME-TIME.snapshot.age.
+// The files of a cluster are NAME.kubeconfig, NAME.authorizations, NAME.log, the backups NAME-TIME.age, and their snapshots
+// NAME-TIME.snapshot.age.
 const (
 	timeFormat     = "20060102-150405"
 	backupSuffix   = ".age"
@@ -140,6 +141,9 @@ func (s *session) blueprintOf(file string, o objects) (*blueprint, error) {
 		return nil, fmt.Errorf("%s cannot be used: %w", file, err)
 	}
 	b.file = file
+	if s.progress != nil {
+		s.progress.hideSecretsOf(b)
+	}
 	return b, nil
 }
 

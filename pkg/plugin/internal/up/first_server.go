@@ -17,6 +17,7 @@ import (
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/up/stall"
 )
 
 // firstHost returns the server whose own address is the endpoint, which no other server could serve, or else the preferred one.
@@ -83,7 +84,9 @@ func (r *run) explainLostFirstServer(ctx context.Context, first *host) error {
 
 // startFirstServer claims and bootstraps the first host, as the infrastructure provider would.
 func (r *run) startFirstServer(ctx context.Context) error {
-	return r.bootstrap(ctx, func() {}, "To start over with different settings, run: clusterctl k3s down "+r.name)
+	return r.watch(ctx, stall.FirstServer, func(ctx context.Context) error {
+		return r.bootstrap(ctx, func() {}, "To start over with different settings, run: clusterctl k3s down "+r.name)
+	})
 }
 
 // startRestoredServer is like startFirstServer, for a server that restores the snapshot.
@@ -101,7 +104,9 @@ func (r *run) startRestoredServer(ctx context.Context) error {
 		}
 		_ = r.bypassOnFirstServer(ctx) // The next phase repeats this until it succeeds.
 	}
-	return r.bootstrap(ctx, meanwhile, "The previous data is not erased. To return to it, run: "+r.cancelCommand())
+	return r.watch(ctx, stall.FirstServer, func(ctx context.Context) error {
+		return r.bootstrap(ctx, meanwhile, "The previous data is not erased. To return to it, run: "+r.cancelCommand())
+	})
 }
 
 // bootstrap calls meanwhile while it waits. wayOut ends the error of a failed bootstrap.
@@ -120,6 +125,10 @@ func (r *run) bootstrap(ctx context.Context, meanwhile func(), wayOut string) er
 			return fmt.Errorf("it could not be claimed: %s. %s", cmp.Or(h.report.Failure, "it has the data of machine "+h.owner()), wayOut)
 		}
 		r.progress.say(h.name, "Installing K3s %s", b.controlPlane.Spec.Version)
+		// The connection can be from an earlier phase, and would then outlast ctx. The job continues without it.
+		if connection := h.connection; connection != nil {
+			defer context.AfterFunc(ctx, connection.Close)()
+		}
 		if err := h.runJob(ctx, id, hostops.BootstrapJob, hostops.Bootstrap(object, id, b.data(machine.Name, dataKey), ""), meanwhile); err != nil {
 			return err
 		}
@@ -162,11 +171,10 @@ func (r *run) openCluster(ctx context.Context) error {
 		return err
 	}
 	file := r.kubeconfigFile()
-	err := r.await(ctx, "Waiting for the API at "+k3s.EndpointOf(r.blueprint.cluster).String(), func() error {
-		if err := r.client.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, &corev1.Namespace{}); err != nil {
-			return fmt.Errorf("%w. If %s has expired, move it away", err, file)
-		}
-		return nil
+	err := r.watch(ctx, stall.API, func(ctx context.Context) error {
+		return r.await(ctx, "Waiting for the API at "+k3s.EndpointOf(r.blueprint.cluster).String(), func() error {
+			return r.explainAPIError(r.client.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, &corev1.Namespace{}))
+		})
 	})
 	if err == nil && !r.dryRun {
 		r.releaseEndpoint(r.blueprint)

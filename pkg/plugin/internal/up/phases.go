@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"io"
 	"slices"
+
+	"github.com/capk3s/capk3s/pkg/plugin/internal/up/stall"
 )
 
 // phase is one step of a mode. Each is safe to repeat.
@@ -34,11 +36,11 @@ func (r *run) phases() (description string, _ []phase) {
 		assignHosts    = phase{"Assign the hosts to the cluster", changes, r.assignToCluster}
 		replaceKey     = phase{"Back up a new SSH key of the cluster, if it has one, and revoke the previous key", changes, r.finishKeyReplacement}
 		revokeKeys     = phase{"Revoke previous SSH keys of the cluster, and its key on hosts that have left", changes, r.revokeStaleKeys}
-		prepareHosts   = phase{"Give the hosts the cluster's SSH key and the providers' image", changes, r.prepareHosts}
+		prepareHosts   = phase{"Give the hosts the cluster's SSH key and the providers' image", changes, r.watched(stall.Upload, r.prepareHosts)}
 		openCluster    = phase{"Wait for the API", changes, r.openCluster}
-		install        = phase{"Install or upgrade the providers", changes, r.installProviders}
-		addHosts       = phase{"Add the new hosts", changes, r.addHosts}
-		awaitCluster   = phase{"Wait for all hosts to join", changes, r.awaitCluster}
+		install        = phase{"Install or upgrade the providers", changes, r.watched(stall.Providers, r.installProviders)}
+		addHosts       = phase{"Add the new hosts", changes, r.watched(stall.Cluster, r.addHosts)}
+		awaitCluster   = phase{"Wait for all hosts to join", changes, r.watched(stall.Cluster, r.awaitCluster)}
 		checkAPI       = phase{"Check the API", checks, r.checkAPI}
 		compare        = phase{"Compare --version and --filename with the cluster", checks, r.reportDifferences}
 		enableWebhooks = phase{"Enable the admission webhooks", changes, r.enableWebhooks}
@@ -51,21 +53,21 @@ func (r *run) phases() (description string, _ []phase) {
 		{"Start the first server", changes, r.startFirstServer},
 		openCluster,
 		install,
-		{"Let Cluster API update the workers in place", changes, r.registerExtension},
-		{"Hand the cluster over to its own providers", changes, r.handOver},
+		{"Let Cluster API update the workers in place", changes, r.watched(stall.Cluster, r.registerExtension)},
+		{"Hand the cluster over to its own providers", changes, r.watched(stall.Cluster, r.handOver)},
 		addHosts, replaceKey, awaitCluster, backUp, revokeKeys,
 	}
 	restore := []phase{
 		prepareHosts, assignHosts,
-		{"Copy the snapshot to the first server", changes, r.copySnapshot},
+		{"Copy the snapshot to the first server", changes, r.watched(stall.Upload, r.copySnapshot)},
 		{"Stop K3s on the previous servers and the workers", changes, r.stopPreviousCluster},
 		{"Set the first server's previous data aside, and erase any earlier attempt", erases, r.clearFirstHost},
 		{"Restore the snapshot on the first server", changes, r.startRestoredServer},
-		{"Bypass the admission webhooks", changes, r.bypassUsersWebhooks},
+		{"Bypass the admission webhooks", changes, r.watched(stall.API, r.bypassUsersWebhooks)},
 		openCluster,
-		{"Delete the snapshot's stale Machines and Nodes, and start the workers", changes, r.removeStaleObjects},
+		{"Delete the snapshot's stale Machines and Nodes, and start the workers", changes, r.watched(stall.Cluster, r.removeStaleObjects)},
 		install,
-		{"Hand the cluster over to its providers, which erase the other previous servers. The recovery can no longer be canceled", erases, r.handOverRecovery},
+		{"Hand the cluster over to its providers, which erase the other previous servers. The recovery can no longer be canceled", erases, r.watched(stall.Cluster, r.handOverRecovery)},
 		addHosts, replaceKey, awaitCluster, enableWebhooks, erasePrevious, backUp, revokeKeys,
 	}
 	switch r.mode {
