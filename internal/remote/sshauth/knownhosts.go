@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net"
 	"slices"
 	"strings"
 
@@ -45,26 +46,70 @@ func TrustFor(knownHosts []byte, hostPort string) (*Trust, error) {
 // Trust returns the entries of the first name that has any, as those of a result of [HostPort]. It fails unless one of them can vouch
 // for the host.
 func (f *Found) Trust(hostPort string, names ...string) (*Trust, error) {
-	t := &Trust{hostPort: hostPort, marked: map[[2]string]bool{}}
+	var entries []entry
 	if i := slices.IndexFunc(names, func(name string) bool { return len(f.byName[name]) > 0 }); i >= 0 {
-		t.entries = slices.Concat(f.byName[names[i]], f.revoked)
+		entries = slices.Concat(f.byName[names[i]], f.revoked)
 	}
-	for _, e := range t.entries {
-		t.marked[[2]string{e.marker, string(e.key.Marshal())}] = true
-	}
+	t := newTrust(hostPort, entries)
 	if len(t.Algorithms()) == 0 {
 		return nil, fmt.Errorf("known_hosts has no valid key for %s. Log in once with ssh, check the fingerprint, and copy that entry", names[0])
 	}
 	return t, nil
 }
 
+func newTrust(hostPort string, entries []entry) *Trust {
+	t := &Trust{hostPort: hostPort, entries: entries, marked: map[[2]string]bool{}}
+	for _, e := range entries {
+		t.marked[[2]string{e.marker, string(e.key.Marshal())}] = true
+	}
+	return t
+}
+
 // File returns the entries as a known_hosts file that names only this host, without hashing.
-func (t *Trust) File() []byte {
+func (t *Trust) File() []byte { return []byte(t.fileFor(knownhosts.Normalize(t.hostPort))) }
+
+// FileForAnyName is like [Trust.File], for an ssh that connects only to this host, under whichever name.
+func (t *Trust) FileForAnyName() string { return t.fileFor("*") }
+
+func (t *Trust) fileFor(pattern string) string {
 	lines := sets.New[string]()
 	for _, e := range t.entries {
-		lines.Insert(strings.TrimLeft(e.marker+" "+knownhosts.Normalize(t.hostPort)+" "+string(ssh.MarshalAuthorizedKey(e.key)), " "))
+		lines.Insert(strings.TrimLeft(e.marker+" "+pattern+" "+string(ssh.MarshalAuthorizedKey(e.key)), " "))
 	}
-	return []byte(strings.Join(sets.List(lines), ""))
+	return strings.Join(sets.List(lines), "")
+}
+
+// At returns the same entries for a different result of [HostPort].
+func (t *Trust) At(hostPort string) *Trust {
+	return &Trust{hostPort: hostPort, entries: t.entries, marked: t.marked}
+}
+
+// HasAuthority reports whether a certificate can vouch for the host.
+func (t *Trust) HasAuthority() bool {
+	return slices.ContainsFunc(t.entries, func(e entry) bool { return e.marker == authorityMarker })
+}
+
+// PinCertified returns entries that accept the host at its address, given the key that it has presented, and the name under which ssh
+// knows it. If the key is a certificate that is valid only for that name, they pin the certified key. Otherwise they are unchanged.
+func (t *Trust) PinCertified(presented ssh.PublicKey, name string) *Trust {
+	certificate, isCertificate := presented.(*ssh.Certificate)
+	if !isCertificate || t.has("", certificate.Key) || t.At(net.JoinHostPort(name, "22")).Verify(presented) != nil {
+		return t
+	}
+	// A plain key has priority in [Trust.Algorithms], so an outdated one would hide the certificate.
+	hasPlainKey := slices.ContainsFunc(t.entries, func(e entry) bool { return e.marker == "" })
+	if !hasPlainKey && t.Verify(presented) == nil {
+		return t
+	}
+	revoked := slices.DeleteFunc(slices.Clone(t.entries), func(e entry) bool { return e.marker != revokedMarker })
+	return newTrust(t.hostPort, append(revoked, entry{key: certificate.Key}))
+}
+
+// CertificateAlgorithms returns the host key algorithms with which a host presents a certificate.
+func CertificateAlgorithms() []string {
+	return []string{
+		ssh.CertAlgoED25519v01, ssh.CertAlgoECDSA256v01, ssh.CertAlgoECDSA384v01, ssh.CertAlgoECDSA521v01, ssh.CertAlgoRSASHA512v01, ssh.CertAlgoRSASHA256v01,
+	}
 }
 
 // Algorithms returns the host key algorithms to offer. With any other, the host might present a key that is not in the file.
@@ -74,9 +119,7 @@ func (t *Trust) Algorithms() []string {
 		switch {
 		case t.has(revokedMarker, e.key):
 		case e.marker == authorityMarker:
-			certified = []string{
-				ssh.CertAlgoED25519v01, ssh.CertAlgoECDSA256v01, ssh.CertAlgoECDSA384v01, ssh.CertAlgoECDSA521v01, ssh.CertAlgoRSASHA512v01, ssh.CertAlgoRSASHA256v01,
-			}
+			certified = CertificateAlgorithms()
 		case e.marker != "":
 		case e.key.Type() == ssh.KeyAlgoRSA:
 			plain = append(plain, ssh.KeyAlgoRSASHA512, ssh.KeyAlgoRSASHA256)

@@ -1,17 +1,12 @@
 package sshclient
 
 import (
-	"cmp"
 	"context"
-	"encoding/base64"
 	"errors"
 	"fmt"
 	"net"
-	"net/http"
 	"net/netip"
 	"syscall"
-
-	"golang.org/x/net/proxy"
 
 	"github.com/capk3s/capk3s/internal/remote/tunnel"
 )
@@ -48,12 +43,11 @@ func (t *Target) dial(ctx context.Context) (net.Conn, error) {
 		conn, err := dial(ctx, "tcp", t.hostPort)
 		return conn, stable(err)
 	}
-	port := cmp.Or(t.proxy.Port(), map[string]string{"http": "80", "socks5": "1080"}[t.proxy.Scheme])
-	conn, err := dial(ctx, "tcp", net.JoinHostPort(t.proxy.Hostname(), port))
+	conn, err := dial(ctx, "tcp", tunnel.ProxyAddress(t.proxy))
 	if err != nil {
 		return nil, fmt.Errorf("the proxy is unreachable: %w", stable(err))
 	}
-	if conn, err = t.openTunnel(ctx, conn); err != nil {
+	if conn, err = tunnel.OpenThrough(ctx, conn, t.proxy, t.hostPort); err != nil {
 		if refused, found := errors.AsType[*tunnel.RefusedError](err); found {
 			return nil, fmt.Errorf("the proxy refused the tunnel with status %d", refused.Code)
 		}
@@ -61,28 +55,6 @@ func (t *Target) dial(ctx context.Context) (net.Conn, error) {
 	}
 	return conn, nil
 }
-
-// openTunnel closes conn if it fails.
-func (t *Target) openTunnel(ctx context.Context, conn net.Conn) (net.Conn, error) {
-	if t.proxy.Scheme == "socks5" {
-		socks, err := proxy.FromURL(t.proxy, connected{conn})
-		if err != nil {
-			return nil, errors.Join(err, conn.Close())
-		}
-		return socks.(proxy.ContextDialer).DialContext(ctx, "tcp", t.hostPort)
-	}
-	header := http.Header{}
-	if user := t.proxy.User; user != nil {
-		password, _ := user.Password()
-		header.Set("Proxy-Authorization", "Basic "+base64.StdEncoding.EncodeToString([]byte(user.Username()+":"+password)))
-	}
-	return tunnel.Open(ctx, conn, "the proxy", t.hostPort, header)
-}
-
-type connected struct{ conn net.Conn }
-
-// Dial implements [proxy.Dialer].
-func (c connected) Dial(_, _ string) (net.Conn, error) { return c.conn, nil }
 
 // stable removes the ports from a dial error, so that a condition does not change with each attempt.
 func stable(err error) error {

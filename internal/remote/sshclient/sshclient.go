@@ -34,7 +34,7 @@ const (
 
 // Target is a host with its credentials.
 type Target struct {
-	// Dial replaces the network in tests.
+	// Dial replaces the network, for a jump host and in tests.
 	Dial DialFunc
 
 	hostPort, user string
@@ -111,6 +111,22 @@ func (t *Target) PublicKey() ssh.PublicKey { return t.signers[0].PublicKey() }
 // Connect logs in for several operations. The connection is closed when ctx ends.
 func (t *Target) Connect(ctx context.Context) (*Connection, *refusal.Error) {
 	return t.connect(ctx, maxReceivedByUser)
+}
+
+// Attach is like [Target.Connect], for a connection to the control socket of an ssh that has already verified the host and logged in.
+func (t *Target) Attach(ctx context.Context, socket net.Conn) (*Connection, *refusal.Error) {
+	ctx, cancel := context.WithCancel(ctx)
+	deadline := time.AfterFunc(loginTimeout, cancel)
+	defer deadline.Stop()
+	context.AfterFunc(ctx, func() { _ = socket.Close() })
+	limited := &limitedConn{Conn: socket}
+	limited.remaining.Store(maxReceivedByUser)
+	connection, channels, requests, err := ssh.NewControlClientConn(limited)
+	if err != nil {
+		cancel()
+		return nil, t.unreachable("the connection of ssh has ended")
+	}
+	return &Connection{target: t, client: ssh.NewClient(connection, channels, requests), conn: limited, cancel: cancel}, nil
 }
 
 func (t *Target) connect(ctx context.Context, limit int64) (*Connection, *refusal.Error) {
