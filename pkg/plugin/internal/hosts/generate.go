@@ -29,12 +29,16 @@ type options struct {
 	// home is the user's home directory. warnings receives one line for each warning.
 	home     string
 	warnings io.Writer
+
+	// resolver is nil for "hosts generate", which logs in to no host.
+	resolver *Resolver
 }
 
 // host is an argument of the command.
 type host struct {
-	object *infrav1.KThreesSSHHost
-	login  login
+	object      *infrav1.KThreesSSHHost
+	destination destination
+	login       login
 }
 
 func (o options) generate(ctx context.Context, arguments []string, stdin io.Reader) (*manifests, error) {
@@ -69,7 +73,7 @@ func (o options) generate(ctx context.Context, arguments []string, stdin io.Read
 }
 
 func (o options) parseHosts(ctx context.Context, arguments []string) (hosts []host, _ error) {
-	var config sshConfig
+	config := sshConfig{keepsDefaultUser: o.resolver != nil}
 	directory, err := os.MkdirTemp("", "hosts")
 	if err == nil {
 		defer os.RemoveAll(directory)
@@ -90,7 +94,9 @@ func (o options) parseHosts(ctx context.Context, arguments []string) (hosts []ho
 			return nil, fmt.Errorf("host %s has the name or the address of an earlier host", h.object.Name)
 		}
 		names.Insert(h.object.Name)
-		addresses.Insert(h.object.Spec.Address)
+		if !o.asksForAddress(h) {
+			addresses.Insert(h.object.Spec.Address)
+		}
 		hosts = append(hosts, h)
 	}
 	return hosts, nil
@@ -117,21 +123,21 @@ func (o options) parseHost(ctx context.Context, config *sshConfig, argument stri
 	if len(validation.IsDNS1123Subdomain(name)) > 0 {
 		return h, errors.New("its name must consist of lower-case letters, digits, dashes and dots")
 	}
-	d := destination{user: parts[2]}
-	if d.host, d.port, err = net.SplitHostPort(parts[3]); err != nil {
-		d.host = strings.Trim(parts[3], "[]")
-	}
-	if h.login, err = config.resolve(ctx, d); err != nil {
+	h.destination = parseDestination(parts[2], parts[3])
+	if h.login, err = config.resolve(ctx, h.destination); err != nil {
 		return h, err
 	}
-	spec := infrav1.KThreesSSHHostSpec{Pool: o.pool, User: d.user, SecretName: cmp.Or(o.secret, o.pool+"-ssh-"+name)}
-	if h.login.user != "root" {
+	if o.resolver != nil {
+		o.resolver.useKnownJump(ctx, config, &h, given)
+	}
+	spec := infrav1.KThreesSSHHostSpec{Pool: o.pool, User: h.destination.user, SecretName: cmp.Or(o.secret, o.pool+"-ssh-"+name)}
+	if h.login.user != "root" && !h.login.hasDefaultUser {
 		spec.User = h.login.user
 	}
 	if spec.Address, err = sshauth.HostPort(net.JoinHostPort(h.login.hostName, h.login.port)); err != nil {
 		return h, fmt.Errorf("its HostName in the SSH configuration is not supported: %w", err)
 	}
-	if sshclient.IsLocal(spec.Address) {
+	if sshclient.IsLocal(spec.Address) && !o.asksForAddress(h) {
 		return h, fmt.Errorf("%s is a loopback or link-local address. Use an address that the operator can reach", spec.Address)
 	}
 	h.object = &infrav1.KThreesSSHHost{

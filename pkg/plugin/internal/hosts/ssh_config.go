@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -12,12 +13,22 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/capk3s/capk3s/internal/remote/openssh"
 	"github.com/capk3s/capk3s/internal/remote/sshauth"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
 )
 
 // destination is a host as the user has named it. user and port are empty unless the argument has them.
 type destination struct{ user, host, port string }
+
+// parseDestination splits HOST or HOST:PORT.
+func parseDestination(user, address string) destination {
+	host, port, err := net.SplitHostPort(address)
+	if err != nil {
+		host = strings.Trim(address, "[]")
+	}
+	return destination{user: user, host: host, port: port}
+}
 
 // login is the way in which ssh would reach a destination.
 type login struct {
@@ -26,12 +37,24 @@ type login struct {
 
 	// usesJump is true with ProxyJump or ProxyCommand.
 	usesJump bool
+
+	// hasKeyCommand is true with KnownHostsCommand.
+	hasKeyCommand bool
+
+	// isConfigured is false if ssh could not be used. hasDefaultUser is true if neither the destination nor the configuration names a user.
+	isConfigured, hasDefaultUser bool
 }
 
 // sshConfig resolves destinations with "ssh -G", which connects to no host.
 type sshConfig struct {
-	// file includes the configuration files of ssh, and makes root the default user. It is empty if ssh cannot be used.
+	// keepsDefaultUser selects ssh's default user instead of root.
+	keepsDefaultUser bool
+
+	// file includes the configuration files of ssh. It is empty if ssh cannot be used.
 	file string
+
+	// markedFile is like file, and makes markedUser the default. It is empty unless keepsDefaultUser is true.
+	markedFile string
 
 	// blocks holds the patterns of each Host line. If conditional is true, other lines also select hosts.
 	blocks      [][]string
@@ -40,6 +63,9 @@ type sshConfig struct {
 	// shared holds the logins that apply to all hosts with the same blocks. One process for each host takes too long for a large pool.
 	shared map[string]login
 }
+
+// markedUser reveals that a configuration names no user.
+const markedUser = "no.configured.user"
 
 var (
 	readFile        = regexp.MustCompile(`Reading configuration data (.+?)\r?\n`)
@@ -53,7 +79,14 @@ func (c *sshConfig) load(ctx context.Context, home, directory string) error {
 		return nil //nolint:nilerr // A user without ssh has no configuration for it.
 	}
 	file := filepath.Join(directory, "config")
-	content := fmt.Sprintf("Include \"%s\"\nInclude /etc/ssh/ssh_config\nHost *\nUser root\n", filepath.Join(home, ".ssh", "config"))
+	content := openssh.Config(home) + "Host *\nUser root\n"
+	if c.keepsDefaultUser {
+		content = openssh.Config(home)
+		c.markedFile = filepath.Join(directory, "marked")
+		if err := os.WriteFile(c.markedFile, []byte(content+"Host *\nUser "+markedUser+"\n"), 0o600); err != nil {
+			return err
+		}
+	}
 	if err := os.WriteFile(file, []byte(content), 0o600); err != nil {
 		return err
 	}
@@ -74,7 +107,7 @@ func (c *sshConfig) load(ctx context.Context, home, directory string) error {
 
 func (c *sshConfig) resolve(ctx context.Context, d destination) (login, error) {
 	if c.file == "" {
-		return login{user: cmp.Or(d.user, "root"), hostName: d.host, port: cmp.Or(d.port, "22")}, nil
+		return login{user: cmp.Or(d.user, "root"), hostName: d.host, port: cmp.Or(d.port, "22"), hasDefaultUser: d.user == ""}, nil
 	}
 	name := strings.ToLower(d.host)
 	key := d.user + "@" + d.port
@@ -89,7 +122,12 @@ func (c *sshConfig) resolve(ctx context.Context, d destination) (login, error) {
 		l.hostName = name
 		return l, nil
 	}
-	l, err := c.run(ctx, d)
+	l, err := queryLogin(ctx, c.file, d)
+	if err == nil && c.markedFile != "" && d.user == "" {
+		var marked login
+		marked, err = queryLogin(ctx, c.markedFile, d)
+		l.hasDefaultUser = marked.user == markedUser
+	}
 	dependsOnName := l.hostName != name || l.keyAlias != "" || strings.Contains(strings.Join(slices.Concat(l.knownHostsFiles, l.keyFiles), " "), name)
 	if err == nil && shareable && !dependsOnName {
 		c.shared[key] = l
@@ -97,8 +135,9 @@ func (c *sshConfig) resolve(ctx context.Context, d destination) (login, error) {
 	return l, err
 }
 
-func (c *sshConfig) run(ctx context.Context, d destination) (l login, _ error) {
-	arguments := []string{"-F", c.file, "-GT"}
+func queryLogin(ctx context.Context, file string, d destination) (l login, _ error) {
+	l.isConfigured = true
+	arguments := []string{"-F", file, "-GT"}
 	if d.user != "" {
 		arguments = append(arguments, "-l", d.user)
 	}
@@ -127,7 +166,9 @@ func (c *sshConfig) run(ctx context.Context, d destination) (l login, _ error) {
 		case "identityfile":
 			l.keyFiles = append(l.keyFiles, value)
 		case "proxyjump", "proxycommand":
-			l.usesJump = true
+			l.usesJump = l.usesJump || value != "none"
+		case "knownhostscommand":
+			l.hasKeyCommand = true
 		}
 	}
 	return l, nil

@@ -18,6 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -47,6 +48,9 @@ type Access struct {
 
 	// Timeout limits each request. Zero means no limit.
 	Timeout time.Duration
+
+	// Route changes the way in which requests reach the server, unless it is nil.
+	Route func(*rest.Config)
 }
 
 // Management is a client for the management cluster, with the selected namespace. An empty namespace means all namespaces.
@@ -83,23 +87,26 @@ func (a Access) Connect() (*Management, error) {
 		}
 	}
 	config := a.ClientConfig()
-	rest, err := config.ClientConfig()
+	restConfig, err := config.ClientConfig()
 	if err != nil {
 		return nil, fmt.Errorf("reading the kubeconfig of the management cluster (--kubeconfig, --kubeconfig-context): %w", err)
 	}
-	rest.QPS = -1 // Disable client-side rate limiting: a backup has hundreds of objects, and the API server throttles clients itself.
-	rest.Timeout = a.Timeout
+	restConfig.QPS = -1 // Disable client-side rate limiting: a backup has hundreds of objects, and the API server throttles clients itself.
+	restConfig.Timeout = a.Timeout
+	if a.Route != nil {
+		a.Route(restConfig)
+	}
 	clock := &serverClock{}
-	rest.Wrap(clock.wrap)
+	restConfig.Wrap(clock.wrap)
 	namespace, _, err := config.Namespace()
 	if err != nil {
 		return nil, fmt.Errorf("reading the namespace of the kubeconfig's context: %w", err)
 	}
-	c, err := client.New(rest, client.Options{Scheme: scheme()})
+	c, err := client.New(restConfig, client.Options{Scheme: scheme()})
 	if err != nil {
-		return nil, fmt.Errorf("creating a client for the management cluster %s: %w", rest.Host, err)
+		return nil, fmt.Errorf("creating a client for the management cluster %s: %w", restConfig.Host, err)
 	}
-	m := &Management{Client: c, Host: rest.Host, Namespace: namespace, clock: clock, rollout: a.Rollout}
+	m := &Management{Client: c, Host: restConfig.Host, Namespace: namespace, clock: clock, rollout: a.Rollout}
 	if a.Kubeconfig != "" {
 		m.flags = append(m.flags, "--kubeconfig", a.Kubeconfig)
 	}

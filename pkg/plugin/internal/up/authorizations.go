@@ -1,6 +1,7 @@
 package up
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -35,6 +36,9 @@ type authorization struct {
 	ClusterID  string    `json:"clusterID"`
 	Key        string    `json:"key"`
 	State      hostState `json:"state"`
+
+	// Destination is the host as the user has named it, which selects the settings of ssh, such as a jump host. It may be empty.
+	Destination string `json:"destination,omitempty"`
 }
 
 // hostState is what is known of an entry's host. "down" tries to log in whatever the state.
@@ -165,9 +169,11 @@ func (a *authorizations) save() error {
 // add records keys for a host. Its earlier entries follow the host to a new address, and take its new host keys.
 func (a *authorizations) add(name string, spec infrav1.KThreesSSHHostSpec, knownHosts []byte, keys ...string) {
 	isEarlier := func(entry authorization) bool { return entry.isSameHost(name, spec, knownHosts) }
+	var destination string
 	for _, entry := range a.own {
 		if isEarlier(entry) {
 			keys = append(keys, entry.Key)
+			destination = cmp.Or(destination, entry.Destination)
 		}
 	}
 	a.own = slices.DeleteFunc(a.own, isEarlier)
@@ -175,6 +181,30 @@ func (a *authorizations) add(name string, spec infrav1.KThreesSSHHostSpec, known
 	for _, key := range slices.Compact(keys) {
 		a.own = append(a.own, a.newEntry(name, spec, knownHosts, key))
 	}
+	a.setDestination(spec.Address, destination)
+}
+
+// setDestination changes the entries of all users of a host, unless the destination is empty.
+func (a *authorizations) setDestination(address, destination string) {
+	for i := range a.own {
+		if a.own[i].Address == address && destination != "" {
+			a.own[i].Destination = destination
+		}
+	}
+}
+
+// recordedDestinations maps addresses to the destinations in the file. It needs no backup, so it includes earlier clusters of the name.
+func (s *session) recordedDestinations() map[string]string {
+	a := &authorizations{file: s.authorizationsFile()}
+	_ = a.read() // loadAuthorizations reports the error.
+	destinations := map[string]string{}
+	// The entries of earlier clusters come first.
+	for _, entry := range a.others {
+		if entry.Destination != "" {
+			destinations[entry.Address] = entry.Destination
+		}
+	}
+	return destinations
 }
 
 func (a *authorizations) newEntry(name string, spec infrav1.KThreesSSHHostSpec, knownHosts []byte, key string) authorization {

@@ -123,8 +123,17 @@ func (s *session) nextBackup() (string, error) {
 	return filepath.Join(s.directory, s.name+"-"+when.Format(timeFormat)+backupSuffix), err
 }
 
+// readBackup reads a backup that the command works with.
 func (s *session) readBackup(ctx context.Context, file string) (*blueprint, error) {
-	return s.readBackupWith(ctx, file, s.progress)
+	if b := s.firstBackup; b != nil && b.file == file {
+		s.firstBackup = nil
+		return b, nil
+	}
+	b, err := s.readBackupWith(ctx, file, s.progress)
+	if err == nil {
+		s.addServersToRoute(b)
+	}
+	return b, err
 }
 
 func (s *session) readBackupWith(ctx context.Context, file string, notes io.Writer) (*blueprint, error) {

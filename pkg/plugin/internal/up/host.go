@@ -42,8 +42,20 @@ type host struct {
 	spec  infrav1.KThreesSSHHostSpec
 	trust *sshauth.Trust
 
+	// signers has the keys with which this process logs in. With userLogin, those are only the cluster's.
 	signers []ssh.Signer
 	dial    sshclient.DialFunc
+
+	// userLogin is nil unless the system's ssh makes the user's logins.
+	userLogin *userLogin
+
+	// destination is the host as the user has named it, or empty if it comes from a file.
+	destination string
+
+	// loginFailure is the reason why the user's first login has failed, or nil. That login is not repeated, because it may prompt.
+	loginFailure error
+
+	neverPrompts bool
 
 	// connection is reused, because firewalls limit new ones. It is nil if there is none.
 	connection *sshclient.Connection
@@ -87,36 +99,6 @@ func userOf(spec infrav1.KThreesSSHHostSpec) string { return cmp.Or(spec.User, "
 // hasAttempt reports whether the host's claim is that of a restored server whose recovery can be canceled.
 func (h *host) hasAttempt() bool { return slices.Contains(h.attempts, h.report.Claim) }
 
-func (h *host) login(ctx context.Context, keys string, signers ...ssh.Signer) (*sshclient.Connection, error) {
-	if len(signers) == 0 {
-		return nil, errors.New("no SSH key was found. Add yours to ssh-agent with ssh-add, or name it with --ssh-key")
-	}
-	target, err := sshclient.NewUserTarget(&h.spec, h.trust, keys, signers...)
-	if err != nil {
-		return nil, err
-	}
-	target.Dial = h.dial
-	connection, refused := target.Connect(ctx)
-	if refused != nil {
-		return nil, &loginError{refused}
-	}
-	return connection, nil
-}
-
-// loginError has only the message of a refusal, because its reason is for conditions.
-type loginError struct{ refused *refusal.Error }
-
-func (e *loginError) Error() string { return e.refused.Message }
-
-// refusesAll reports whether an error proves that the host accepts none of the public keys.
-func (h *host) refusesAll(err error, keys []string) bool {
-	failed, isLogin := errors.AsType[*loginError](err)
-	wasNotTried := func(key string) bool {
-		return !slices.ContainsFunc(h.signers, func(signer ssh.Signer) bool { return hostops.KeyText(signer.PublicKey()) == key })
-	}
-	return isLogin && failed.refused.Reason == infrav1.LoginFailedReason && !slices.ContainsFunc(keys, wasNotTried)
-}
-
 func (h *host) readAuthorized(ctx context.Context) error {
 	_, err := h.use(ctx, func(c *sshclient.Connection) (_ string, refused *refusal.Error) {
 		h.authorized, refused = hostops.ReadAuthorized(c)
@@ -148,7 +130,7 @@ func (h *host) disconnect() {
 func (h *host) use(ctx context.Context, operation func(*sshclient.Connection) (string, *refusal.Error)) (_ string, err error) {
 	reused := h.connection != nil
 	if !reused {
-		if h.connection, err = h.login(ctx, "your SSH keys", h.signers...); err != nil {
+		if h.connection, err = h.connect(ctx); err != nil {
 			return "", err
 		}
 	}
@@ -156,11 +138,12 @@ func (h *host) use(ctx context.Context, operation func(*sshclient.Connection) (s
 	if refused == nil {
 		return printed, nil
 	}
+	err = h.explainRefusal(h.connection, refused)
 	h.disconnect()
 	if reused && refused.Reason == infrav1.UnreachableReason {
 		return h.use(ctx, operation)
 	}
-	return "", errors.New(refused.Message)
+	return "", err
 }
 
 // operate runs a script of package hostops, and keeps its report.
@@ -311,7 +294,7 @@ func (h *host) copyFile(ctx context.Context, from, to string, announce func()) e
 // download streams a file from the host. It does not retry, because the writer has received a part.
 func (h *host) download(ctx context.Context, path string, to io.Writer) (err error) {
 	if h.connection == nil {
-		if h.connection, err = h.login(ctx, "your SSH keys", h.signers...); err != nil {
+		if h.connection, err = h.connect(ctx); err != nil {
 			return err
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/capk3s/capk3s/internal/existinghosts"
+	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
 // installProviders installs, repairs or upgrades cert-manager, Cluster API and the K3s providers with clusterctl, and keeps them on the
@@ -59,7 +60,12 @@ func (r *run) installProviders(ctx context.Context) error {
 // runInstallation adds what clusterctl's inventory lacks, and then reinstalls what is damaged or outdated. Only "upgrade apply" can do
 // the latter, because "init" skips a provider that is listed, and a cert-manager whose webhook works or has no configuration.
 func (r *run) runInstallation(ctx context.Context, found installation, wanted existinghosts.Build) error {
-	flags := []string{"--kubeconfig=" + r.kubeconfigFile()}
+	kubeconfig, closeRoute, err := r.kubeconfigForClusterctl(ctx, k3s.EndpointOf(r.blueprint.cluster))
+	if err != nil {
+		return fmt.Errorf("preparing the connection of clusterctl: %w", err)
+	}
+	defer closeRoute()
+	flags := []string{"--kubeconfig=" + kubeconfig}
 	if r.build != "" && !isRelease(cmp.Or(wanted.Version, found.newest().Version)) {
 		flags = append(flags, "--config="+filepath.Join(r.build, existinghosts.BuildConfig))
 	}

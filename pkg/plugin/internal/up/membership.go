@@ -79,6 +79,7 @@ func (r *run) recordAuthorizations(ctx context.Context) error {
 		if !h.keepsKey {
 			r.authorizations.add(h.name, h.spec, h.trust.File(), append(h.membership.KeysOf(b.id()), b.publicKey())...)
 		}
+		r.authorizations.setDestination(h.spec.Address, h.destination)
 	}
 	return r.authorizations.save()
 }

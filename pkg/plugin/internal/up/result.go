@@ -22,6 +22,9 @@ type result struct {
 	// SnapshotsInBucket is false if the scheduled etcd snapshots stay on the servers.
 	SnapshotsInBucket bool `json:"snapshotsInBucket"`
 
+	// Access is nil if kubectl reaches the API with the kubeconfig alone.
+	Access *apiAccess `json:"access,omitempty"`
+
 	// ready is false if the command has not waited for the cluster.
 	ready bool
 }
@@ -48,6 +51,23 @@ func (r *result) Text(to io.Writer) error {
 	} else {
 		fmt.Fprintf(w, "Snapshots stay on the servers, and are lost with them. To back up newer data, run: clusterctl k3s up %s\n", r.Cluster)
 	}
-	fmt.Fprintf(w, "\nNext, run: kubectl --kubeconfig %s get nodes\n", output.ShellWords(r.Kubeconfig))
+	kubectl := "kubectl --kubeconfig " + output.ShellWords(r.Kubeconfig) + " get nodes"
+	switch access := r.Access; {
+	case access == nil:
+		fmt.Fprintf(w, "\nNext, run: %s\n", kubectl)
+	case access.Tunnel != "":
+		fmt.Fprintf(w, "\nThe API is behind a jump host. In a second terminal, keep this command running: %s\nNext, run: %s %s\n", access.Tunnel, access.Environment, kubectl)
+	default:
+		fmt.Fprintf(w, "\nThis computer reaches the API without HTTPS_PROXY, so kubectl needs the endpoint in NO_PROXY.\nNext, run: %s %s\n", access.Environment, kubectl)
+	}
 	return w.Flush()
+}
+
+// apiAccess is what kubectl needs beside the kubeconfig.
+type apiAccess struct {
+	// Tunnel is a command that must keep running, or empty.
+	Tunnel string `json:"tunnel,omitempty"`
+
+	// Environment has the assignments that precede kubectl in a shell.
+	Environment string `json:"environment"`
 }

@@ -8,7 +8,6 @@ import (
 
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
-	"github.com/capk3s/capk3s/pkg/plugin/internal/hosts"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 )
 
@@ -74,18 +73,10 @@ func (r *run) up(ctx context.Context, manifest io.Writer) error {
 			return err
 		}
 	}
-	return nil
-}
-
-func (r *run) resolveHosts(ctx context.Context) error {
-	resolver := hosts.Resolver{Home: r.home, KnownHostsFile: r.knownHosts, Warnings: r.progress}
-	resolved, err := resolver.Resolve(ctx, slices.Concat(r.servers, r.workers))
-	for i, found := range resolved {
-		r.hosts = append(r.hosts, &host{
-			name: found.Name, server: i < len(r.servers), spec: found.Spec, trust: found.Trust, signers: r.keys.forHost(found.KeyFiles), dial: r.dial,
-		})
+	if done, isResult := r.outcome.(*result); isResult {
+		done.Access = r.describeAccess()
 	}
-	return err
+	return nil
 }
 
 func (r *run) planCreation(ctx context.Context) error {

@@ -8,19 +8,18 @@ import (
 	"os"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/gofrs/flock"
 	"github.com/spf13/cobra"
 	"golang.org/x/crypto/ssh"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/internal/remote/openssh"
 	"github.com/capk3s/capk3s/internal/remote/sshauth"
 	"github.com/capk3s/capk3s/internal/remote/sshclient"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/backup"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
-	"github.com/capk3s/capk3s/pkg/plugin/internal/hosts"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 )
@@ -41,6 +40,13 @@ type session struct {
 	keys     userKeys
 	hosts    []*host
 
+	// ssh is nil if this computer has no usable ssh.
+	ssh   *openssh.Client
+	route apiRoute
+
+	// firstBackup has been read before the mode was selected, and is nil once [session.readBackup] has returned it.
+	firstBackup *blueprint
+
 	// locks and reserved are released when the command ends.
 	locks    []*flock.Flock
 	reserved []*host
@@ -60,6 +66,9 @@ type systems struct {
 	// serverCA returns nil if no K3s server responds at the endpoint.
 	serverCA func(context.Context, k3s.Endpoint) []byte
 
+	// terminal returns the terminal for the prompts of ssh, or nil. Without this function, ssh makes no logins.
+	terminal func() *os.File
+
 	dial       sshclient.DialFunc
 	connect    func(target.Access) (*target.Management, error)
 	clusterctl func(ctx context.Context, args ...string) error
@@ -68,17 +77,10 @@ type systems struct {
 func (s *session) realSystems() systems {
 	home, _ := os.UserHomeDir() // Without one, no host key is found.
 	cache, _ := os.UserCacheDir()
-	return systems{home: home, cache: cache, build: findBuild(), connect: target.Access.Connect, serverCA: fetchServerCA, clusterctl: s.runClusterctl}
-}
-
-func fetchServerCA(ctx context.Context, endpoint k3s.Endpoint) []byte {
-	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
-	defer cancel()
-	bundle, err := k3s.FetchCACerts(ctx, endpoint)
-	if err != nil {
-		return nil
+	return systems{
+		home: home, cache: cache, build: findBuild(),
+		terminal: openssh.OpenTerminal, connect: s.connectOnRoute, serverCA: s.fetchServerCA, clusterctl: s.runClusterctl,
 	}
-	return append([]byte{}, bundle...)
 }
 
 func (s systems) responds(ctx context.Context, endpoint k3s.Endpoint) bool {
@@ -105,13 +107,20 @@ func (s *session) begin(c *cli.Env, cmd *cobra.Command, args []string) error {
 	s.namespace = c.Access.Namespace
 	s.stdin = cmd.InOrStdin()
 	s.progress = newProgress(cmd.ErrOrStderr())
-	return errors.Join(s.vault.Load(s.stdin), s.keys.load(s.keyFile, s.stdin))
+	if err := errors.Join(s.vault.Load(s.stdin), s.keys.load(s.keyFile, s.stdin)); err != nil {
+		return err
+	}
+	s.startSSH(cmd.Context())
+	return nil
 }
 
 func (s *session) end() {
 	s.unlock()
 	for _, h := range s.hosts {
 		h.disconnect()
+	}
+	if s.ssh != nil {
+		s.ssh.Close()
 	}
 	s.keys.close()
 	_ = os.RemoveAll(s.temporary) // An empty path is ignored.
@@ -175,7 +184,8 @@ func (s *session) addLogin(h *host, b *blueprint, knownHosts []byte, own ssh.Sig
 		return fmt.Errorf("it cannot be verified: %w", err)
 	}
 	h.dial = s.dial
-	h.signers = distinct(slices.Concat([]ssh.Signer{own}, b.clusterKeys(), s.keys.forHost(hosts.Resolver{Home: s.home}.DefaultKeyFiles()))...)
+	s.addUserLogin(h, s.knownLogin(h, address))
+	h.signers = distinct(slices.Concat([]ssh.Signer{own}, b.clusterKeys(), h.signers)...)
 	return nil
 }
 
