@@ -40,14 +40,14 @@ const (
 
 // upInHaste runs "up" with a clock that advances by a second whenever it is read. prepare can replace a system, and see gets each
 // printed text. The error is appended to the output.
-func (s *site) upInHaste(prepare func(*run), see func(text string) (interrupts bool)) string {
+func (s *site) upInHaste(arguments string, prepare func(*run), see func(text string) (interrupts bool)) string {
 	var seconds atomic.Int64
 	start, r := time.Now(), &run{session: session{systems: s.systems()}}
 	prepare(r)
 	output, err := s.executeWith(func(c *cli.Env) *cobra.Command {
 		c.Now = func() time.Time { return start.Add(time.Duration(seconds.Add(1)) * time.Second) }
 		return r.command(c)
-	}, createOnOneHost, "", see)
+	}, arguments, "", see)
 	require.Error(s.t, err, output)
 	return output + "Error: " + err.Error()
 }
@@ -90,7 +90,7 @@ printf 'time="now" level=error msg="Shutdown request received: \\"apiserver exit
 echo 'time="now" level=fatal msg="context canceled"'
 done`)
 
-	output := s.upInHaste(func(*run) {}, never)
+	output := s.upInHaste(createOnOneHost, func(*run) {}, never)
 	assert.Contains(t, output, "pi1: Waiting for K3s to become ready")
 	assert.Contains(t, output, "lab: No progress for 2 minutes")
 	assert.Regexp(t, `(?s)`+stopsEarly+`.*pi1: K3s keeps exiting.*unknown flag: --no-such-flag \[redacted\].*To resume.*k3s down lab\nThe log is in .*lab.log`, output)
@@ -115,7 +115,7 @@ while [ -e /test/slow ]; do truncate -s "$(cat /test/size)" /tmp/k3s-install.x/k
 	h.Write("/test/size", "1000000")
 
 	var megabytes int
-	output := s.upInHaste(func(*run) {}, func(text string) bool {
+	output := s.upInHaste(createOnOneHost, func(*run) {}, func(text string) bool {
 		if strings.Contains(text, "pi1: Downloading K3s: ") && megabytes < 8 {
 			megabytes++
 			h.Write("/test/size", fmt.Sprint(megabytes+1, "000000"))
@@ -142,7 +142,7 @@ case $* in
 esac && exit
 `+k3sStandIn)
 
-	output := s.upInHaste(s.refuseAPI, func(text string) bool {
+	output := s.upInHaste(createOnOneHost, s.refuseAPI, func(text string) bool {
 		if strings.Contains(text, "K3s is not ready on pi1") {
 			h.Write("/test/ready", "")
 		}
@@ -154,7 +154,7 @@ esac && exit
 	assert.NotContains(t, output, "move it away")
 
 	h.Write("/test/endpoint", "")
-	output = s.upInHaste(s.refuseAPI, never)
+	output = s.upInHaste(createOnOneHost, s.refuseAPI, never)
 	assert.Regexp(t, `(?s)`+stopsEarly+`.*a firewall or a route blocks this computer`, output)
 	assert.NotContains(t, output, "k3s down")
 }
@@ -177,7 +177,7 @@ func TestUp_DiagnosesWhileClusterctlRuns(t *testing.T) {
 	crash(1)
 	s.hosts[0].Write("/test/k3s.sh", "#!/bin/sh\ncase $* in *' logs '*) exec echo exec /manager: exec format error ;; esac\n"+k3sStandIn)
 
-	output := s.upInHaste(func(r *run) {
+	output := s.upInHaste(createOnOneHost, func(r *run) {
 		r.clusterctl = func(ctx context.Context, args ...string) error {
 			if args[0] != "init" {
 				return nil
@@ -193,6 +193,22 @@ func TestUp_DiagnosesWhileClusterctlRuns(t *testing.T) {
 	assert.Contains(t, output, "lab: clusterctl: Waiting for cert-manager")
 	assert.Regexp(t, `(?s)`+stopsEarly+`.*/manager-1-\w+ has exited with status 255, after 2 restarts: exec /manager: exec format error`, output)
 	assert.Regexp(t, `\d   Fetching providers\n`, s.read("lab.log"))
+}
+
+func TestUp_ExaminesOnlyTheHostsThatHaveYetToJoin(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 2)
+	s.up(createOnOneHost)
+	worker := s.hosts[1]
+	output := s.upInHaste("--workers pi2", func(*run) {}, func(text string) bool {
+		if strings.HasSuffix(text, "Waiting for all hosts to join\n") {
+			worker.Write("/var/lib/cluster-api-k3s/bootstrap.log", "k3s-bootstrap: running preK3sCommands/001\noutput-of-a-command\n")
+		}
+		return strings.Contains(text, "pi2: The bootstrap waits for a command of the spec: Running preK3sCommands/001")
+	})
+	assert.Regexp(t, "No progress for 2 minutes.*\n.*pi2: The bootstrap waits for a command", output)
+	assert.NotContains(t, output, "pi1: The service")
+	assert.NotContains(t, output, "output-of-a-command")
 }
 
 func TestAdviceForAPIError_BlamesTheKubeconfigOnlyIfItIsRefused(t *testing.T) {

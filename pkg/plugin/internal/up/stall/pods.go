@@ -18,6 +18,7 @@ const CertManagerNamespace = "cert-manager"
 
 var (
 	// absentImage matches containerd's errors for an image that the registry lacks, or lacks for the host's architecture.
+	// containerd also reports the former if a mirror lacks the image, and the registry is unreachable.
 	absentImage = regexp.MustCompile(`(failed to resolve (image|reference "[^"]*"): \S+|no match for platform in manifest( \S+)?): not found$`)
 
 	// excludedByNodes matches the scheduler's message if only taints and labels exclude the Nodes. Free resources can change.
@@ -199,7 +200,8 @@ func explainPull(pod corev1.Pod, c corev1.ContainerStatus, failure corev1.Event)
 	case strings.HasPrefix(c.Image, "localhost/"):
 		f.Remedy = "No registry has this image. K3s imports it from agent/images in its data directory, which can take minutes"
 	case absentImage.MatchString(failure.Message):
-		f.Remedy = "The registry lacks this image, or lacks it for the host's architecture. Correct its name, or add it to the registry or the mirror"
+		f.Remedy = "The registry lacks this image, or lacks it for the host's architecture. Correct its name, or add it to the registry. " +
+			"If a mirror lacks it, also check that the host can reach the registry itself"
 		f.Final, f.InSpec, f.Attempts = true, isKubeVIP(pod), max(1, int(failure.Count))
 	case strings.Contains(f.Quote, "429 Too Many Requests"):
 		f.Remedy = "The registry limits the rate of pulls. Wait, or configure credentials or a mirror"

@@ -20,8 +20,8 @@ func judgeRoute(e Evidence) Finding {
 		f.State = fmt.Sprintf("The API works on %s, but nothing serves the endpoint %s", route.Server, e.Endpoint)
 		f.Remedy = endpointRemedy(e)
 	case route.Proxied:
-		f.State, f.Quote = works+", but this computer's request through its proxy fails", route.Error
-		f.Remedy = "Add the endpoint's host to NO_PROXY, or unset HTTPS_PROXY"
+		f.State, f.Quote = works+", but this computer has a proxy, and its request fails", route.Error
+		f.Remedy = "If the proxy cannot reach the endpoint, add that host to NO_PROXY. Also check the firewalls"
 	case route.Unconnected && (route.ToEndpoint == Rejected || route.ToEndpoint == Dropped):
 		f.State = works + ", but a firewall or a route blocks this computer"
 		f.Quote = map[Connection]string{Rejected: "its connections are rejected", Dropped: "its connections time out"}[route.ToEndpoint]
