@@ -46,6 +46,7 @@ func TestReal(t *testing.T) {
 	t.Run("up-runbooks", s.testUpRunbooks)
 	t.Run("up-dead-host", s.testUpWithDeadHost)
 	t.Run("up-previous", s.testUpAfterPreviousRelease)
+	t.Run("up-stall", s.testUpStalls)
 	t.Run("encryption", s.testEncryption)
 	t.Run("k0smotron", s.testK0smotron)
 	t.Run("virtual-ip", s.testVirtualIP)
