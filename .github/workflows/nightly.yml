@@ -124,7 +124,7 @@ jobs:
       fail-fast: false
       matrix:
         group: [quick-start, class, rotations, failures|held, in-place, own-host|cloud-init, datastore, takeover|hosted|hosted-three, readme|settings|keys,
-          ssh-one|ssh, ssh-recovery, virtual-ip, nat, site-one, site-three, site-repair, first-cluster, up-one, up-three, up-runbooks, up-dead-host, up-previous, faults]
+          ssh-one|ssh, ssh-recovery, virtual-ip, nat, site-one, site-three, site-repair, first-cluster, up-one, up-three, up-runbooks, up-dead-host, up-previous, up-stall, faults]
     env: {INPUTS: /var/tmp/inputs}
     steps:
     - uses: actions/checkout@v6
