@@ -21,9 +21,11 @@ for binary in sbin/dockerd sbin/docker-proxy sbin/runc bin/docker bin/containerd
 done
 
 echo "building a root file system from Debian $suite"
-# Only "make test-real" needs the second list.
+# Only "make test-real" needs the second list. A scenario enables the firewall that it needs.
+# shellcheck disable=SC2016 # mmdebstrap expands the hook's argument.
 mmdebstrap --quiet --variant=minbase --include=systemd,systemd-sysv,dbus,curl,ca-certificates,iproute2,procps,haproxy \
-	--include=iptables,conntrack,kmod,libseccomp2,jq,openssh-server,sudo,cloud-init \
+	--include=iptables,conntrack,kmod,libseccomp2,jq,openssh-server,sudo,cloud-init,ufw,firewalld \
+	--customize-hook='chroot "$1" systemctl disable firewalld ufw' \
 	$suite "$work/rootfs.tar"
 
 rm -rf "${1:?}/engine"
