@@ -2,6 +2,7 @@ package manifest_test
 
 import (
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -119,6 +120,12 @@ func TestRead_ReadsDirectoriesAsKubectl(t *testing.T) {
 		assert.Equal(t, tc.want, strings.ReplaceAll(strings.Join(names(set), " "), "Secret/", ""), name)
 		assert.Equal(t, tc.unread, set.Unread, name)
 	}
+}
+
+func TestRedact_KeepsTheChoicesThatContainTheRejectedValue(t *testing.T) {
+	sent := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"backend": "wireguard", "other": "vxlan"}}}
+	cause := fmt.Errorf("%w, because of wireguard", field.NotSupported(field.NewPath("spec"), "wireguard", []string{"vxlan", "wireguard-native"}))
+	assert.EqualError(t, manifest.Redact(cause, sent), `spec: Unsupported value: supported values: "vxlan", "wireguard-native", because of [redacted]`)
 }
 
 func TestRedact_KeepsFieldsAndRulesButNoValues(t *testing.T) {

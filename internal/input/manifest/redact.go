@@ -22,6 +22,9 @@ const (
 // valuePrefix precedes the value in the API server's field errors.
 var valuePrefix = regexp.MustCompile(`(Invalid value|Unsupported value|Duplicate value|Not found): `)
 
+// supportedValues matches the choices that a schema lists, which are public even if they contain the rejected value.
+var supportedValues = regexp.MustCompile(`supported values: "[^"]*"(, "[^"]*")*`)
+
 // Redact removes an object's values from the error of the request that sent the object. The API server and admission webhooks quote the
 // values that they reject, which may be secret. Field paths and rules are kept. The result still wraps err.
 func Redact(err error, sent *unstructured.Unstructured) error {
@@ -44,7 +47,18 @@ func Redact(err error, sent *unstructured.Unstructured) error {
 		delete(values, public)
 	}
 	// Replace longer values first, because they may contain shorter ones.
-	for _, value := range slices.SortedFunc(maps.Keys(values), func(a, b string) int { return cmp.Or(len(b)-len(a), strings.Compare(a, b)) }) {
+	sorted := slices.SortedFunc(maps.Keys(values), func(a, b string) int { return cmp.Or(len(b)-len(a), strings.Compare(a, b)) })
+	var result strings.Builder
+	start := 0
+	for _, choices := range supportedValues.FindAllStringIndex(message, -1) {
+		result.WriteString(replaceValues(message[start:choices[0]], sorted) + message[choices[0]:choices[1]])
+		start = choices[1]
+	}
+	return &redactedError{message: result.String() + replaceValues(message[start:], sorted), cause: err}
+}
+
+func replaceValues(message string, values []string) string {
+	for _, value := range values {
 		quoted := strconv.Quote(value)
 		message = strings.ReplaceAll(message, quoted, redacted)
 		message = strings.ReplaceAll(message, "'"+value+"'", redacted)
@@ -52,7 +66,7 @@ func Redact(err error, sent *unstructured.Unstructured) error {
 			message = strings.ReplaceAll(strings.ReplaceAll(message, value, redacted), quoted[1:len(quoted)-1], redacted)
 		}
 	}
-	return &redactedError{message: message, cause: err}
+	return message
 }
 
 // dropFieldValues turns `Invalid value: "x": rule` into `Invalid value: rule`.
