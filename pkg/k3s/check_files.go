@@ -3,6 +3,7 @@ package k3s
 import (
 	"cmp"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -35,8 +36,18 @@ func (c *checker) isUsedElsewhere(at string) bool {
 		return strings.Contains(value, at) || strings.Contains(value, "="+path.Dir(at)+",")
 	}) || slices.ContainsFunc(slices.Concat(c.spec.PreK3sCommands, c.spec.PostK3sCommands), func(command string) bool {
 		links := strings.Contains(command, "ln -s") || strings.Contains(command, "--bind")
-		return strings.Contains(command, at) || links && strings.Contains(command, "/var/lib/rancher")
+		return strings.Contains(command, at) && !onlyEditsOrRemoves(command) || links && strings.Contains(command, "/var/lib/rancher")
 	}) || strings.Contains(string(c.spec.AgentConfig.KubeletConfiguration.Raw), `"`+path.Dir(at)+`"`)
+}
+
+var (
+	editsOrRemoves = regexp.MustCompile(`\b(sed -i|rm) `)
+	readsFile      = regexp.MustCompile(`\b(cp|mv|ln|install|cat|kubectl|helm|ctr|tar|envsubst|mount|sh|bash) |<`)
+)
+
+// onlyEditsOrRemoves recognizes commands such as those of the flavors with kube-vip, which leave a file where it is.
+func onlyEditsOrRemoves(command string) bool {
+	return editsOrRemoves.MatchString(command) && !readsFile.MatchString(command)
 }
 
 // manifestProblem says why K3s does not apply a file in its manifest directory, or returns "".

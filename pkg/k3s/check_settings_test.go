@@ -169,6 +169,11 @@ func TestCheck_FilePaths(t *testing.T) {
 	file := func(path string) string { return "files: [{path: " + path + "}]\n" }
 	checkCases(t, map[string]settingsCase{
 		"moved data directory": {dropIn: "d: /srv", more: file(data + "agent/images/a.tar"), worker: true, warns: "Use the path /srv/agent/images/a.tar"},
+		"edited by a command": {
+			dropIn: "d: /srv", more: file(data+"agent/pod-manifests/a.yaml") + "preK3sCommands: [sed -i s/a/b/ " + data + "agent/pod-manifests/a.yaml]",
+			warns: "Use the path /srv/agent/pod-manifests/a.yaml",
+		},
+		"moved by a command":   {dropIn: "d: /srv", more: file(data+"agent/images/a.tar") + "preK3sCommands: [rm -f /srv/a.tar; mv " + data + "agent/images/a.tar /srv]"},
 		"linked directory":     {dropIn: "d: /srv", more: file(data+"agent/images/a.tar") + "preK3sCommands: [ln -s /var/lib/rancher/k3s /srv]"},
 		"named by a flag":      {dropIn: "d: /srv\nkube-apiserver-arg: audit-policy-file=" + data + "server/a.yaml", more: fileAt(data+"server/a.yaml", "{apiVersion: audit.k8s.io/v1, kind: Policy}")},
 		"RKE2's directory":     {more: file("/var/lib/rancher/rke2/server/manifests/a.yaml"), warns: "Use the path " + data + "server/manifests/a.yaml"},
