@@ -112,6 +112,7 @@ func (h *Host) Exec(ctx context.Context, command []string, stdin io.Reader, stdo
 	for _, dir := range []string{"/etc", "/var", "/run", "/test"} {
 		args = append(args, "--bind", h.Path(dir), dir)
 	}
+	args = append(args, "--symlink", "null", "/dev/kmsg")
 	// The stand-ins come first in the PATH that the scripts set.
 	args = append(args, "--tmpfs", "/usr/local", "--symlink", "/test/bin", "/usr/local/sbin")
 	if h.Shell != "" {
@@ -171,6 +172,13 @@ func (h *Host) Write(path, content string) {
 	h.t.Helper()
 	require.NoError(h.t, os.MkdirAll(filepath.Dir(h.Path(path)), 0o755))
 	require.NoError(h.t, os.WriteFile(h.Path(path), []byte(content), 0o644))
+}
+
+// Tool adds a shell script that takes the place of a program.
+func (h *Host) Tool(name, script string) {
+	h.t.Helper()
+	h.Write("/test/bin/"+name, "#!/bin/sh\n"+script+"\n")
+	require.NoError(h.t, os.Chmod(h.Path("/test/bin/"+name), 0o755))
 }
 
 // Read returns the content of a file that must exist.

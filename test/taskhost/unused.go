@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// NewUnused returns a host without K3s. "ip address" prints /test/addresses, and "df" prints /test/disk.
+// NewUnused returns a host without K3s. "ip address" prints /test/addresses, "df" prints /test/disk, and "df -PT" the file system in /test/type.
 func NewUnused(t *testing.T) *Host {
 	t.Helper()
 	h := New(t)
@@ -19,7 +19,8 @@ func NewUnused(t *testing.T) *Host {
 	h.Write("/test/addresses", "")
 	h.Write("/test/bin/ip", "#!/bin/sh\nif [ $1 = -o ]; then cat /test/addresses; elif [ $1 = address ]; then echo \"$*\" >/test/addresses; fi")
 	require.NoError(t, os.Chmod(h.Path("/test/bin/ip"), 0o755))
-	h.Write("/test/bin/df", "#!/bin/sh\ncat /test/disk")
+	h.Write("/test/bin/df", "#!/bin/sh\nif [ $1 = -PT ]; then echo /dev/sda $(cat /test/type); else cat /test/disk; fi")
+	h.Write("/test/type", "ext4")
 	require.NoError(t, os.Chmod(h.Path("/test/bin/df"), 0o755))
 	h.Write("/test/disk", "/dev/sda 100000000 0 100000000 0% /\n")
 	busybox, err := exec.LookPath("busybox")

@@ -3,6 +3,7 @@ package existinghost
 import (
 	"cmp"
 	_ "embed"
+	"path"
 	"slices"
 	"strings"
 
@@ -48,10 +49,26 @@ func Checks(spec *bootstrapv1.KThreesConfigSpec, m bootdata.Machine) string {
 		add("require_writable_bin")
 	}
 	add("require_writable", config.DataDir(), "Set agentConfig.dataDir to a writable directory")
+	add("require_writable", path.Dir(k3s.ConfigPath), "K3s reads its configuration there. Use a system on which that directory is writable")
+	if environment["INSTALL_K3S_SYSTEMD_DIR"] == "" {
+		add("require_writable_units")
+	}
 	add("require_space", freePercent(m, config))
+	add("require_executable_data")
+	add("warn_about_volatile_data")
 	hasKubelet := config.Effective("disable-agent") != "true"
 	if hasKubelet && k3srelease.NeedsCgroupV2(m.Version, spec) {
 		add("require_cgroup_v2")
+	}
+	if hasKubelet && !mayDoWithoutKernelLog(m, config) {
+		add("require_kernel_log")
+	}
+	if hasKubelet {
+		required, expected := kernelModules(m, config)
+		add("check_modules", strings.Join(required, " "), strings.Join(expected, " "))
+	}
+	if hasKubelet && usesOverlay(config) {
+		add("require_overlay")
 	}
 	for _, port := range tcpPorts(m, config, hasKubelet) {
 		add("require_free_port", "tcp", port)
@@ -61,6 +78,46 @@ func Checks(spec *bootstrapv1.KThreesConfigSpec, m bootdata.Machine) string {
 		add("require_free_vxlan_port")
 	}
 	return settings(m) + checkFunctions + strings.Join(checks, "\n") + "\n"
+}
+
+// mayDoWithoutKernelLog reports whether the spec could create /dev/kmsg, or lets the kubelet start without it.
+func mayDoWithoutKernelLog(m bootdata.Machine, config k3s.Config) bool {
+	texts := slices.Concat([]string{string(m.Kubelet)}, config.Strings("kubelet-arg"))
+	for _, file := range m.Files {
+		texts = append(texts, string(file.Content))
+	}
+	return slices.ContainsFunc(texts, func(text string) bool {
+		return strings.Contains(text, "kmsg") || strings.Contains(text, "KubeletInUserNamespace")
+	})
+}
+
+// usesOverlay reports whether K3s starts its own containerd with the default snapshotter.
+func usesOverlay(config k3s.Config) bool {
+	hasOwnRuntime := config.Effective("container-runtime-endpoint") != "" || config.Effective("docker") == "true"
+	return !hasOwnRuntime && config.Effective("snapshotter") == "overlayfs"
+}
+
+// kernelModules returns the modules without which the machine cannot run Pods, and those that it probably needs. A worker gets its
+// network settings from the servers, so they are unknown here.
+func kernelModules(m bootdata.Machine, config k3s.Config) (required, expected []string) {
+	if usesOverlay(config) {
+		required = append(required, "overlay")
+	}
+	if m.Role == bootdata.Worker {
+		return required, []string{"br_netfilter", "xt_conntrack", "vxlan"}
+	}
+	backend := cmp.Or(config.Effective("flannel-backend"), "vxlan")
+	if backend == "vxlan" {
+		required = append(required, "vxlan")
+	}
+	if backend != "none" {
+		expected = append(expected, "br_netfilter")
+	}
+	setsProxyMode := strings.Contains(strings.Join(config.Strings("kube-proxy-arg"), " "), "proxy-mode")
+	if config.Effective("disable-kube-proxy") != "true" && !setsProxyMode {
+		required = append(required, "xt_conntrack")
+	}
+	return required, expected
 }
 
 // freePercent returns the share of a disk below which the kubelet evicts Pods, or "0" if the spec sets its own thresholds.

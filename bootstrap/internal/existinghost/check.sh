@@ -53,19 +53,73 @@ require_free_vxlan_port() {
 	[ -e /sys/class/net/flannel.1 ] || require_free_port udp 8472
 }
 
-# different_device_has_endpoint resolves the endpoint on the local network. A firewall does not hide a device from that.
-different_device_has_endpoint() {
-	ip neigh flush to "$endpoint" || true
-	url=http://$endpoint:6443
-	[ "${endpoint#*:}" = "$endpoint" ] || url="http://[$endpoint]:6443"
-	if command -v ping; then
-		timeout 2 ping -c 1 "$endpoint"
-	elif command -v curl; then
-		timeout 2 curl --globoff --noproxy '*' "$url"
-	else
-		http_proxy='' timeout 2 wget -O - "$url"
-	fi >/dev/null 2>&1 || true
-	ip neigh show to "$endpoint" | grep -q 'lladdr.*REACHABLE'
+# The kubelet opens /dev/kmsg, which system containers lack. A unit of the host may create it.
+require_kernel_log() {
+	[ -e /dev/kmsg ] || grep -Eqrs 'kmsg|KubeletInUserNamespace' "$units"/k3s*.d /etc/rancher/k3s "$data/agent/etc/kubelet.conf.d" ||
+		fail "the host has no /dev/kmsg, without which the kubelet does not start. In a system container, run:" \
+			"echo 'L /dev/kmsg - - - - /dev/console' | sudo tee /etc/tmpfiles.d/kmsg.conf && sudo systemd-tmpfiles --create"
+}
+
+require_writable_units() {
+	[ ! -d /run/systemd/system ] || require_writable "$units" "K3s' install script writes its unit there. Use a system on which that directory is writable"
+}
+
+# K3s unpacks its programs into the data directory.
+require_executable_data() {
+	probe=$(nearest_directory "$data").capk3s-probe
+	echo '#!/bin/sh' >"$probe"
+	chmod 700 "$probe"
+	status=0
+	"$probe" 2>/dev/null || status=$?
+	rm "$probe"
+	[ $status != 126 ] || fail "the file system of $data is mounted with noexec, but K3s runs programs from there. Remove that option, or set agentConfig.dataDir"
+}
+
+data_file_system() {
+	df -PT "$(nearest_directory "$data")" 2>/dev/null | awk 'END { print $2 }'
+}
+
+# require_overlay mounts an overlay as containerd does, unless the file system is known to support it.
+require_overlay() {
+	type=$(data_file_system)
+	case $type in
+	'' | ext[34] | xfs | btrfs | f2fs) return 0 ;;
+	esac
+	unshare -m true 2>/dev/null || return 0
+	probe=$(mktemp -d "$(nearest_directory "$data").capk3s-XXXXXX")
+	status=0
+	(cd "$probe" && mkdir lower upper work merged && unshare -m mount -t overlay -o lowerdir=lower,upperdir=upper,workdir=work overlay merged) >/dev/null 2>&1 || status=$?
+	rm -rf "$probe"
+	[ $status = 0 ] || fail "the file system of $data ($type) cannot hold containerd's overlay mounts. Set agentConfig.dataDir to a directory on ext4 or XFS," \
+		"or set snapshotter to native in agentConfig.extraConfig"
+}
+
+warn_about_volatile_data() {
+	case $(data_file_system) in
+	tmpfs | ramfs) warn "$data is in memory, so a reboot erases it. Set agentConfig.dataDir to a directory on a disk" ;;
+	esac
+}
+
+# lacks_module NAME succeeds if the kernel may lack a module. It prints "certainly" if the kernel's own index lacks it.
+lacks_module() {
+	[ -d /sys/module ] && [ ! -d "/sys/module/$1" ] && lsmod >/dev/null 2>&1 || return 1
+	! said=$(LC_ALL=C modprobe -n "$1" 2>&1) || return 1
+	# A container uses the modules of its host.
+	[ ! -e "${said##* not found in directory }/modules.dep" ] || systemd-detect-virt --quiet --container 2>/dev/null || echo certainly
+}
+
+# check_modules REQUIRED EXPECTED fails if the kernel certainly lacks a module of the first list, and warns of the others.
+check_modules() {
+	missing='' outcome=warn
+	for module in $1 $2; do
+		certainty=$(lacks_module "$module") || continue
+		missing="${missing:+$missing, }$module"
+		case "$certainty $1 " in
+		certainly*" $module "*) outcome=fail ;;
+		esac
+	done
+	[ -z "$missing" ] || $outcome "the kernel lacks the modules $missing, which K3s' default setup needs. On RHEL and its relatives, install kernel-modules-extra," \
+		"and on Ubuntu, linux-modules-extra-$(uname -r). Reboot if the kernel was upgraded. In a container, load them on its host"
 }
 
 # check_virtual_ip first|joining keeps kube-vip from taking an address that is in use. The provider sets $ENDPOINT_HOST if a different

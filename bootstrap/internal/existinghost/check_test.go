@@ -15,6 +15,17 @@ func listen(port string) string {
 	return "busybox nc -l -p " + port + " -e true >/dev/null 2>&1 & until busybox netstat -ltn | grep -q :" + port + "; do :; done"
 }
 
+// withoutModule gives a host a modular kernel that lacks one module. The message is that of kmod 30.
+func withoutModule(name string) func(host, *bootdata.Machine) {
+	return func(h host, _ *bootdata.Machine) {
+		h.Mounts = []string{"--unshare-net", "--dir", "/sys/module"}
+		h.Write("/test/modules/modules.dep", "")
+		h.Tool("lsmod", "")
+		h.Tool("systemd-detect-virt", "exit 1")
+		h.Tool("modprobe", `[ $2 != `+name+` ] || { echo "modprobe: FATAL: Module $2 not found in directory /test/modules" >&2; exit 1; }`)
+	}
+}
+
 func TestRender_NamesWhyAHostIsUnfitUnlessTheSpecAllowsIt(t *testing.T) {
 	t.Parallel()
 	type change = func(host, *bootdata.Machine)
@@ -47,6 +58,39 @@ func TestRender_NamesWhyAHostIsUnfitUnlessTheSpecAllowsIt(t *testing.T) {
 		"a read-only directory": {
 			func(_ host, m *bootdata.Machine) { m.Install.Environment["INSTALL_K3S_BIN_DIR"] = "/usr/bin" },
 			"/usr/bin is read-only", func(_ host, m *bootdata.Machine) { m.Install.Environment["INSTALL_K3S_BIN_DIR"] = "/test/bin" },
+		},
+		"no kernel log": {
+			command("rm /dev/kmsg"),
+			"has no /dev/kmsg", func(_ host, m *bootdata.Machine) {
+				m.Kubelet = []byte(`{"featureGates":{"KubeletInUserNamespace":true}}`)
+			},
+		},
+		"a data directory with noexec": {
+			func(h host, m *bootdata.Machine) {
+				h.useRealNetwork()
+				m.PreCommands = []string{"mkdir -p /var/disk; mount -t tmpfs -o noexec disk /var/disk"}
+				m.Config["data-dir"] = "/var/disk/k3s"
+			},
+			"is mounted with noexec", setting("data-dir", dataDir),
+		},
+		"a data directory on an overlay": {
+			func(h host, m *bootdata.Machine) {
+				h.useRealNetwork()
+				h.Write("/test/type", "overlay")
+				m.PreCommands = []string{"cd /tmp; mkdir -p a b c /var/disk; mount -t overlay -o lowerdir=a,upperdir=b,workdir=c,userxattr disk /var/disk"}
+				m.Config["data-dir"] = "/var/disk/k3s"
+			},
+			"(overlay) cannot hold containerd's overlay mounts", setting("snapshotter", "native"),
+		},
+		"a missing module": {withoutModule("vxlan"), "lacks the modules vxlan,", setting("flannel-backend", "host-gw")},
+		"a missing module of a container": {
+			withoutModule("xt_conntrack"), "lacks the modules xt_conntrack,", func(h host, _ *bootdata.Machine) { h.Tool("systemd-detect-virt", "exit 0") },
+		},
+		"a kernel without its index": {
+			withoutModule("overlay"), "lacks the modules overlay,", func(h host, _ *bootdata.Machine) { h.Remove("/test/modules/modules.dep") },
+		},
+		"a module that a worker may not need": {
+			withoutModule("xt_conntrack"), "install kernel-modules-extra", func(_ host, m *bootdata.Machine) { m.Role = bootdata.Worker },
 		},
 		"a nearly full disk": {
 			func(h host, _ *bootdata.Machine) {

@@ -26,6 +26,9 @@ type Report struct {
 	// Failure says why the operation or its job has failed. It is one of the scripts' own messages, never a command's output.
 	Failure string
 
+	// Warnings has the findings of the checks that do not make the host unfit.
+	Warnings []string
+
 	// Membership is empty unless the operation has read it.
 	Membership Membership
 
@@ -34,7 +37,10 @@ type Report struct {
 	authorized map[string]string
 }
 
-const maxAddresses = 16
+const (
+	maxAddresses = 16
+	maxWarnings  = 8
+)
 
 // ParseReport ignores other output, such as that of a login script.
 func ParseReport(output string) (Report, *refusal.Error) {
@@ -43,6 +49,8 @@ func ParseReport(output string) (Report, *refusal.Error) {
 		line = text.Truncate(strings.Join(strings.FieldsFunc(line, func(r rune) bool { return !unicode.IsPrint(r) }), " "), 500)
 		if _, message, found := strings.Cut(line, "k3s-bootstrap: FAILED: "); found {
 			r.Failure = message
+		} else if _, message, found := strings.Cut(line, "k3s-bootstrap: WARNING: "); found && len(r.Warnings) < maxWarnings {
+			r.Warnings = append(r.Warnings, message)
 		} else if _, entry, found := strings.Cut(line, "k3s-report: "); found {
 			key, value, _ := strings.Cut(entry, " ")
 			r.set(key, text.Truncate(value, 250))

@@ -1,5 +1,9 @@
 # Checks that K3s can run on the host. The checks change nothing.
 
+warn() {
+	echo "k3s-bootstrap: WARNING: $*"
+}
+
 require_tools() {
 	[ "$(id -u)" = 0 ] || fail "the bootstrap needs root. Use sudo, or connect as root"
 	for tool in awk base64 cmp find flock gzip ip timeout umount; do
@@ -72,9 +76,24 @@ endpoint_interface() {
 	[ "$attached" = "$(ip $family route show default | interface_of)" ] || echo "$attached"
 }
 
+# different_device_has_endpoint resolves the endpoint on the local network. A firewall does not hide a device from that.
+different_device_has_endpoint() {
+	ip neigh flush to "$endpoint" || true
+	url=http://$endpoint:6443
+	[ "${endpoint#*:}" = "$endpoint" ] || url="http://[$endpoint]:6443"
+	if command -v ping; then
+		timeout 2 ping -c 1 "$endpoint"
+	elif command -v curl; then
+		timeout 2 curl --globoff --noproxy '*' "$url"
+	else
+		http_proxy='' timeout 2 wget -O - "$url"
+	fi >/dev/null 2>&1 || true
+	ip neigh show to "$endpoint" | grep -q 'lladdr.*REACHABLE'
+}
+
 # The interface is not changed, because the cluster's other nodes may use the default one.
 warn_about_interface() {
 	interface=$(endpoint_interface)
-	[ -z "$interface" ] || echo "k3s-bootstrap: WARNING: the endpoint's subnet is on $interface, but K3s uses the interface of the default route." \
+	[ -z "$interface" ] || warn "the endpoint's subnet is on $interface, but K3s uses the interface of the default route." \
 		"For a new cluster, set agentConfig.flannelIface and the variable VIP_NETWORK_INTERFACE to $interface"
 }
