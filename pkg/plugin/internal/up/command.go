@@ -93,9 +93,9 @@ the previous servers.`,
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringSliceVar(&r.servers, "servers", nil, "The hosts for the servers. With an even number, one of them is a spare.")
-	flags.StringSliceVar(&r.workers, "workers", nil, "The hosts for the workers.")
-	flags.StringVar(&r.endpoint, "endpoint", "", "An unused IP address in the servers' subnet. Defaults to the address of a single server.")
+	flags.Var((*hostList)(&r.servers), "servers", "The hosts for the servers, separated by commas or lines. With an even number, one of them is a spare.")
+	flags.Var((*hostList)(&r.workers), "workers", "The hosts for the workers.")
+	flags.StringVar(&r.endpoint, "endpoint", "", "An unused IP address in the servers' subnet, or a load balancer as NAME[:PORT]. Defaults to the address of a single server.")
 	flags.StringVar(&r.version, "version", "", "The K3s version of a new cluster (default "+defaultVersion+"), or of a recovery (default: the newest that the cluster ran).")
 	flags.StringVarP(&r.manifest, "filename", "f", "", "The manifest of a new cluster, instead of the flavor existing-hosts. Use - for standard input.")
 	flags.BoolVar(&r.dryRun, "dry-run", false, "Print the phases, run the checks, and print the manifest of a new cluster. Changes nothing.")
