@@ -21,7 +21,6 @@ import (
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/initialization"
-	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
@@ -221,13 +220,7 @@ func (b *blueprint) setServerConfig(field string, value any) error {
 }
 
 // serverPort returns the port of the API on each server's own address.
-func (b *blueprint) serverPort() string {
-	config, err := k3s.ServerConfig(k3s.Server{}, b.serverSpec())
-	if err != nil {
-		config = k3s.Config{}
-	}
-	return cmp.Or(config.WithDropIns(b.serverSpec()).Effective("https-listen-port"), "6443")
-}
+func (b *blueprint) serverPort() string { return b.serverConfig().Effective("https-listen-port") }
 
 // serverToken returns the password of the server token, or "" if the backup has no valid one.
 func (b *blueprint) serverToken(ctx context.Context) string {

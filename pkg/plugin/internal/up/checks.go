@@ -12,27 +12,37 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/rendered"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
-	"github.com/capk3s/capk3s/internal/existinghosts"
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 )
 
 // checkHosts reports the problems of all hosts at once.
 func (r *run) checkHosts(ctx context.Context) error {
 	b := r.blueprint
-	err := onEach(r.hosts, func(h *host) error {
+	errs := errorsOnEach(r.hosts, func(h *host) error {
 		if listed := named(b.hosts, h.name); listed != nil && listed.Spec.Address == h.spec.Address {
 			h.spec.NodeIPs = listed.Spec.NodeIPs
+			h.spec.FlannelIface = listed.Spec.FlannelIface
 		}
 		if err := h.inspect(ctx); err != nil {
 			return err
 		}
-		if err := h.readAuthorized(ctx); err != nil {
+		return h.readAuthorized(ctx)
+	})
+	// The advice for one host's architecture names those of all hosts.
+	err := onEach(r.hosts, func(h *host) error {
+		if err := errs[slices.Index(r.hosts, h)]; err != nil {
 			return err
 		}
 		if err := r.checkHost(h); err != nil {
 			return err
 		}
+		if err := r.checkArchitecture(h); err != nil {
+			return err
+		}
 		if err := r.checkAgainstSpec(ctx, h); err != nil {
+			return err
+		}
+		if err := r.checkResources(ctx, h); err != nil {
 			return err
 		}
 		r.progress.say(h.name, "Checked %s (%s)", h.spec.Address, h.architecture)
@@ -75,8 +85,6 @@ func (r *run) checkHost(h *host) error {
 		return errors.New(h.report.Failure)
 	case h.report.Claim != "" && !mayBeOwn:
 		return fmt.Errorf("it has the data of machine %s. To continue with that cluster, use its backup. To erase the host, see %s", h.owner(), freeHostProcedure)
-	case r.usesBuild() && !fileExists(r.archiveFor(h)):
-		return fmt.Errorf("the build has no %s for it. Run: make up PLATFORMS=linux/%s", existinghosts.BuildArchive(h.architecture), h.architecture)
 	}
 	_, err := b.hostObject(h, named(b.hosts, h.name))
 	return cmp.Or(r.checkMembership(h), err)
@@ -106,6 +114,9 @@ func (r *run) checkAgainstSpec(ctx context.Context, h *host) error {
 	}
 	if err := h.operate(ctx, hostops.Check(checks)); err != nil {
 		return err
+	}
+	for _, warning := range h.report.Warnings {
+		r.progress.warn("host %s: %s", h.name, warning)
 	}
 	// The provider may have claimed the host and started K3s since the inspection.
 	wasJustClaimed := isUnused && h.report.Claim != ""

@@ -96,6 +96,9 @@ func (t *teardown) down(ctx context.Context, confirm func() error) (*removal, er
 		return result, err
 	}
 	t.verify(ctx, clean, result)
+	if result.isComplete() && result.keepFiles == "" && ctx.Err() == nil {
+		return result, t.recordRemoval()
+	}
 	return result, ctx.Err()
 }
 

@@ -77,7 +77,7 @@ func (r *run) checkResumable(ctx context.Context) error {
 func (r *run) explainLostFirstServer(ctx context.Context, first *host) error {
 	found := r.diagnose(ctx)
 	if found.fault == lostServers {
-		found.advice += fmt.Sprintf(". To create an empty cluster instead, run clusterctl k3s down %s, and move the files %[1]s-*.age and %[1]s.kubeconfig away", r.name)
+		found.advice += fmt.Sprintf(". To create an empty cluster instead, run clusterctl k3s down %s, and then this command", r.name)
 	}
 	return fmt.Errorf("the cluster in %s has already run, and host %s no longer has its data. %s", r.blueprint.file, first.name, found.advice)
 }

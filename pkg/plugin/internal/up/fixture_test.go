@@ -144,6 +144,7 @@ func (s *site) addHost(n int, hostKey sshserver.Key) {
 	h.Remove("/run/systemd")
 	for name, script := range map[string]string{
 		"rc-service": "", "curl": "exit 7", "timeout": `shift; exec "$@"`,
+		"bash":      "", // Every probe of a port succeeds.
 		"systemctl": `echo "$*" >>/test/systemctl; [ "$*" != "is-active k3s" ] || cat /test/state`,
 		"uname":     fmt.Sprintf("if [ $1 = -m ]; then echo aarch64; else echo pi%d; fi", n),
 	} {
@@ -165,7 +166,7 @@ func (s *site) addHost(n int, hostKey sshserver.Key) {
 	server := sshserver.StartWith(s.t, authorized, func(command string, stdin io.Reader, stdout io.Writer) error {
 		sessions.RLock()
 		defer sessions.RUnlock()
-		return h.Exec(context.Background(), []string{"sh", "-c", command}, stdin, stdout, io.Discard)
+		return h.Exec(context.Background(), []string{"sh", "-c", withNetwork + command}, stdin, stdout, io.Discard)
 	}, hostKey)
 	s.routes.Store(fmt.Sprintf("192.0.2.1%d:22", n), server.Address)
 	s.hosts = append(s.hosts, h)
@@ -177,6 +178,9 @@ func (s *site) systems() systems {
 		dial: func(_ context.Context, _, address string) (net.Conn, error) {
 			if local, found := s.routes.Load(address); found {
 				return net.Dial("tcp", local.(string))
+			}
+			if host, _, _ := net.SplitHostPort(address); s.isReachable(host) {
+				return nil, syscall.ECONNREFUSED
 			}
 			return nil, syscall.EHOSTUNREACH
 		},

@@ -198,7 +198,12 @@ func (r reports) value(key string) string { return strings.Join(r[key], "") }
 
 // call runs a function of host.sh as root.
 func (h *host) call(ctx context.Context, words ...string) (reports, error) {
-	script := operations + hostscript.Words(words...) + "\nreport done"
+	return h.callWith(ctx, "", words...)
+}
+
+// callWith is like call, with further functions.
+func (h *host) callWith(ctx context.Context, functions string, words ...string) (reports, error) {
+	script := operations + functions + hostscript.Words(words...) + "\nreport done"
 	printed, err := h.use(ctx, func(c *sshclient.Connection) (string, *refusal.Error) { return c.Run(script) })
 	if err != nil {
 		return nil, err

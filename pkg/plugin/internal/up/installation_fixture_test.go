@@ -113,7 +113,7 @@ func (f *clusterctlStandIn) runOnlyIf(canRun func(*appsv1.Deployment) bool) {
 }
 
 func (f *clusterctlStandIn) run(ctx context.Context, args ...string) error {
-	if args[0] != "init" && args[0] != "upgrade" {
+	if (args[0] != "init" && args[0] != "upgrade") || args[1] == "list-images" {
 		return nil
 	}
 	args = slices.DeleteFunc(slices.Clone(args), func(arg string) bool {

@@ -9,8 +9,6 @@ import (
 	"fmt"
 	"io"
 	"net"
-	"net/netip"
-	"os"
 	"slices"
 	"strings"
 
@@ -19,20 +17,18 @@ import (
 	"sigs.k8s.io/cluster-api/cmd/clusterctl/client/yamlprocessor"
 	"sigs.k8s.io/yaml"
 
-	"github.com/capk3s/capk3s/config"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/input"
 	"github.com/capk3s/capk3s/internal/input/manifest"
 	"github.com/capk3s/capk3s/internal/spec/crdschema"
 	"github.com/capk3s/capk3s/internal/spec/encryption"
-	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/validate"
 )
 
 // render substitutes a template's variables as clusterctl does. Those that are not given come from the environment.
 func render(template []byte, given map[string]string) (*manifest.Set, error) {
 	rendered, err := yamlprocessor.NewSimpleProcessor().Process(template, func(name string) (string, error) {
-		if value := cmp.Or(given[name], os.Getenv(name)); value != "" {
+		if value := cmp.Or(given[name], variable(name)); value != "" {
 			return value, nil
 		}
 		return "", errors.New("the variable is not set")
@@ -101,7 +97,10 @@ func (r *run) readManifest(ctx context.Context) (*blueprint, error) {
 	case b.cluster.Spec.Paused != nil && *b.cluster.Spec.Paused:
 		return nil, errors.New("the manifest's Cluster is paused: remove spec.paused")
 	}
-	return b, errors.Join(r.addImportCommand(b), r.encryptSecrets(b), r.assignHosts(b))
+	if err := errors.Join(r.addImportCommand(b), r.encryptSecrets(b), r.assignHosts(b)); err != nil {
+		return nil, err
+	}
+	return b, r.checkVariables(b)
 }
 
 // encryptSecrets turns secrets encryption on, unless the manifest decides. The cluster stores its own keys, so each snapshot has them.
@@ -115,27 +114,6 @@ func (r *run) encryptSecrets(b *blueprint) error {
 		r.progress.warn("the manifest turns secrets encryption off for the cluster. %s Remove that setting", snapshotsHaveKeys)
 	}
 	return nil
-}
-
-func (r *run) renderFlavor() (*manifest.Set, error) {
-	endpoint := r.endpoint
-	if endpoint == "" && len(r.servers) == 1 {
-		endpoint, _, _ = net.SplitHostPort(r.hosts[0].spec.Address)
-	}
-	address, err := netip.ParseAddr(endpoint)
-	if err != nil || !address.IsGlobalUnicast() || address.Zone() != "" {
-		return nil, errors.New("--endpoint must be an unused IP address in the servers' subnet")
-	}
-	version := cmp.Or(r.version, defaultVersion)
-	if _, err := k3s.ParseVersion(version); err != nil {
-		return nil, fmt.Errorf("--version is invalid: %w", err)
-	}
-	// The quotes keep a name such as 123 or yes a string.
-	template := bytes.ReplaceAll(config.ExistingHosts, []byte(": ${CLUSTER_NAME}\n"), []byte(": \"${CLUSTER_NAME}\"\n"))
-	return render(template, map[string]string{
-		"CLUSTER_NAME": r.name, "CONTROL_PLANE_ENDPOINT_IP": address.String(), "KUBERNETES_VERSION": version,
-		"CONTROL_PLANE_MACHINE_COUNT": "1", "WORKER_MACHINE_COUNT": "0",
-	})
 }
 
 // normalize gives all objects one namespace, and moves stringData to data, as the API server would.
@@ -247,10 +225,24 @@ func (b *blueprint) hostObject(h *host, existing *infrav1.KThreesSSHHost) (*infr
 	default:
 		object.Spec.Pool = b.workerPool
 	}
+	if existing != nil && existing.Spec.Address != h.spec.Address && hasNodeIPOfAddress(existing) {
+		object.Spec.NodeIPs = nil
+		object.Spec.FlannelIface = ""
+	}
+	if len(h.spec.NodeIPs) > 0 {
+		object.Spec.NodeIPs = h.spec.NodeIPs
+	}
+	object.Spec.FlannelIface = cmp.Or(h.spec.FlannelIface, object.Spec.FlannelIface)
 	object.Spec.Address = h.spec.Address
 	object.Spec.User = h.spec.User
 	object.Spec.SecretName = hostSecretName(object)
 	return object, nil
+}
+
+// hasNodeIPOfAddress reports whether K3s uses the address of a host's login, so that the setting is outdated once that address changes.
+func hasNodeIPOfAddress(object *infrav1.KThreesSSHHost) bool {
+	address, _, _ := net.SplitHostPort(object.Spec.Address) // Without a port, it is not from this command.
+	return slices.Contains(object.Spec.NodeIPs, address)
 }
 
 // applyDefaults gives the control plane the values that the API server would add, because the first server is rendered before that.

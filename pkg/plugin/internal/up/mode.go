@@ -44,6 +44,10 @@ func (r *run) load(ctx context.Context) (err error) {
 			return err
 		}
 	}
+	if startsOver := len(r.servers) > 0 && r.snapshot == "" && r.backupFile == ""; startsOver && r.newest != nil && r.newest.wasRemoved() {
+		r.removed = r.newest
+		r.newest = nil
+	}
 	if r.mode, err = r.selectMode(ctx); err != nil || r.mode == recovery {
 		return err
 	}
@@ -133,13 +137,17 @@ func (r *run) namesHosts() bool { return len(r.servers)+len(r.workers) > 0 }
 // use makes the command work with a manifest or a backup. It returns an error if the command line contradicts that backup.
 func (r *run) use(b *blueprint) (err error) {
 	r.blueprint = b
-	if err := r.checkKubeconfigFile(b); err != nil || r.mode == creation {
+	if err := r.checkKubeconfigFile(cmp.Or(r.removed, b)); err != nil || r.mode == creation {
 		return err
 	}
 	recovers := r.mode == recovery || r.mode == resumedRecovery
-	switch endpoint := b.cluster.Spec.ControlPlaneEndpoint.Host; {
-	case r.endpoint != "" && r.endpoint != endpoint:
-		return fmt.Errorf("the cluster in %s has the endpoint %s, which cannot change: remove --endpoint", b.file, endpoint)
+	endpoint := k3s.EndpointOf(b.cluster)
+	switch hasOtherEndpoint := r.endpoint != "" && !namesEndpoint(r.endpoint, endpoint); {
+	case hasOtherEndpoint && r.mode == resumedCreation:
+		return fmt.Errorf("the unfinished creation in %s has the endpoint %s. To continue it, remove --endpoint. To erase it and start over, run "+
+			"clusterctl k3s down %s, and then this command", b.file, endpoint.Host, r.name)
+	case hasOtherEndpoint:
+		return fmt.Errorf("the cluster in %s has the endpoint %s, which cannot change: remove --endpoint", b.file, endpoint.Host)
 	case !recovers && b.clusterKey() == nil:
 		return fmt.Errorf("the cluster in %s was not created by this command, so it can only be recovered, with --snapshot", b.file)
 	}
@@ -147,7 +155,7 @@ func (r *run) use(b *blueprint) (err error) {
 	ignoresVersion := r.version != "" && !recovers
 	comparesWithCluster := r.mode == hostAddition || r.mode == backupOnly
 	if (r.manifest != "" || ignoresVersion) && !comparesWithCluster {
-		r.progress.say(r.name, "The cluster keeps its settings, because --filename and --version apply only to a new cluster")
+		r.progress.say(r.name, "The cluster keeps its settings, because --filename and --version apply only to a new cluster%s", r.adviceToStartOver())
 	}
 	if !r.namesHosts() && r.mode != backupOnly {
 		if r.hosts, err = r.hostsOf(b); err != nil {

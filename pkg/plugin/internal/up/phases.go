@@ -29,6 +29,7 @@ const (
 func (r *run) phases() (description string, _ []phase) {
 	var (
 		checkHosts     = phase{"Check the hosts", checks, r.checkHosts}
+		checkNetwork   = phase{"Check the network, and choose the addresses of new hosts", checks, r.checkNetwork}
 		checkResumable = phase{"Check that the unfinished command can continue", checks, r.checkResumable}
 		writeKeys      = phase{"Write the keys and the first server's Machine to a backup", changes, r.writeKeys}
 		reserveHosts   = phase{"Reserve the hosts", changes, r.reserveHosts}
@@ -73,17 +74,20 @@ func (r *run) phases() (description string, _ []phase) {
 	switch r.mode {
 	case creation:
 		return "create the cluster", slices.Concat([]phase{
+			{"Check that the providers can run with the spec", checks, r.checkSpec},
 			checkHosts,
-			{"Check the tools and the endpoint, and generate the keys", changes, r.planCreation},
-			reserveHosts, writeKeys,
-		}, create)
+			{"Check the network and the endpoint, choose the hosts' addresses, and fetch the providers' manifests", checks, r.checkSurroundings},
+			{"Generate the keys", changes, r.planCreation},
+			reserveHosts,
+		}, r.startOverPhases(), []phase{writeKeys}, create)
 	case resumedCreation:
-		return "resume the creation of the cluster", slices.Concat([]phase{checkHosts, checkResumable, reserveHosts, resumeKey}, create)
+		return "resume the creation of the cluster", slices.Concat([]phase{checkHosts, checkResumable, checkNetwork, reserveHosts, resumeKey}, create)
 	case hostAddition:
 		return "add hosts to the cluster, and update its providers", []phase{
 			{"Check the endpoint", checks, r.checkEndpoint},
 			checkHosts,
 			{"Compare the hosts with the cluster", checks, r.checkConflicts},
+			checkNetwork,
 			compare,
 			reserveHosts,
 			{"Read the cluster's SSH key, or generate one if its Secret was deleted", changes, r.adoptKey},
@@ -97,6 +101,7 @@ func (r *run) phases() (description string, _ []phase) {
 		return "recover the cluster", slices.Concat([]phase{
 			{"Read the snapshot, and select its backup", checks, r.selectBackup},
 			checkHosts,
+			checkNetwork,
 			{"Check the previous servers, the K3s version and the tools", checks, r.planRecovery},
 			reserveHosts, writeKeys,
 		}, restore)

@@ -3,7 +3,6 @@ package up
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -24,9 +23,6 @@ const clusterAPIVersion = "v1.14.2"
 
 // importCommand is the command of a bootstrap that imports the image from "make up".
 const importCommand = "[ ! -e " + ownDirectory + "/import.sh ] || sh " + ownDirectory + "/import.sh"
-
-// ownProviders are the flags of clusterctl for this project's providers. With the suffix -k3s, they are the providers' labels.
-var ownProviders = []string{"bootstrap", "control-plane", "infrastructure"}
 
 const fieldOwner = client.FieldOwner("clusterctl-k3s")
 
@@ -63,22 +59,6 @@ func (r *run) buildTag() (string, error) {
 	return strings.TrimSpace(string(tag)), err
 }
 
-// checkTools returns an error if the providers could not be installed.
-func (r *run) checkTools(ctx context.Context) error {
-	if r.usesBuild() {
-		return r.clusterctl(ctx, "version")
-	}
-	if !strings.HasPrefix(r.release, "v") || strings.Count(r.release, "-") > 1 {
-		return errors.New("this plugin is not from a release, so its providers are not published. In the checkout, run: make up")
-	}
-	for _, flag := range ownProviders {
-		if err := r.clusterctl(ctx, "generate", "provider", "--describe", "--"+flag+"=k3s:"+r.release); err != nil {
-			return fmt.Errorf("%w\nAdd the K3s providers to clusterctl.yaml: https://github.com/capk3s/capk3s/blob/main/docs/installation.md", err)
-		}
-	}
-	return nil
-}
-
 // checkToolsForRecovery returns an error if the snapshot's providers could not start on the first host, or be replaced.
 func (r *run) checkToolsForRecovery(ctx context.Context, first *host) error {
 	needsBuild := slices.Contains(r.blueprint.serverSpec().PreK3sCommands, importCommand)
@@ -86,7 +66,9 @@ func (r *run) checkToolsForRecovery(ctx context.Context, first *host) error {
 	switch {
 	case needsBuild && r.build == "" && !first.hasImage:
 		return fmt.Errorf("the cluster's providers come from a checkout, and host %s lacks their image. Run make up there, and use its out/bin/clusterctl", first.name)
-	case r.usesBuild() || lacksProviders:
+	case lacksProviders:
+		return r.fetchManifests(ctx)
+	case r.usesBuild():
 		return r.checkTools(ctx)
 	}
 	return nil

@@ -1,12 +1,13 @@
 package up
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
 
-	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 )
@@ -21,6 +22,12 @@ type run struct {
 	// blueprint has the objects that the mode works with. newest is the newest backup that "up" has written, or else that of --backup.
 	// It is nil if there is neither.
 	blueprint, newest *blueprint
+
+	// removed is the backup of the failed creation that this one replaces, or nil.
+	removed *blueprint
+
+	// endpointOwner is the server whose own address is the endpoint of a new cluster, or empty.
+	endpointOwner string
 
 	// source is the snapshot of --snapshot, or the zero value.
 	source snapshotSource
@@ -63,30 +70,24 @@ func (r *run) up(ctx context.Context, manifest io.Writer) error {
 		printPhases(r.progress, description, phases)
 		phases = slices.DeleteFunc(phases, func(p phase) bool { return p.effect != checks })
 	}
-	if r.dryRun && r.mode == creation {
-		if err := r.blueprint.print(manifest); err != nil {
-			return err
-		}
-	}
+	var err error
 	for _, p := range phases {
-		if err := p.run(ctx); err != nil {
-			return err
+		if err = p.run(ctx); err != nil {
+			break
 		}
 	}
 	if done, isResult := r.outcome.(*result); isResult {
 		done.Access = r.describeAccess()
 	}
-	return nil
+	// The checks choose the hosts' addresses. After a failed check, the user may need the manifest to correct it.
+	if r.dryRun && r.mode == creation && ctx.Err() == nil {
+		err = errors.Join(err, r.blueprint.print(manifest))
+	}
+	return err
 }
 
 func (r *run) planCreation(ctx context.Context) error {
 	b := r.blueprint
-	if err := r.checkTools(ctx); err != nil {
-		return err
-	}
-	if endpoint := k3s.EndpointOf(b.cluster); r.responds(ctx, endpoint) {
-		return fmt.Errorf("nothing was changed, because a K3s server already responds at %s. Choose a different endpoint", endpoint)
-	}
 	if err := b.applyDefaults(ctx); err != nil {
 		return unchanged(err)
 	}
@@ -97,7 +98,7 @@ func (r *run) planCreation(ctx context.Context) error {
 	if err := r.addSSHSecrets(); err != nil {
 		return unchanged(err)
 	}
-	return unchanged(b.addFirstServer(ctx, firstServer{host: r.firstHost(r.hosts[0]).name}, record))
+	return unchanged(b.addFirstServer(ctx, firstServer{host: cmp.Or(r.endpointOwner, r.hosts[0].name)}, record))
 }
 
 // unchanged says that an error came before the first change. It returns nil for nil.

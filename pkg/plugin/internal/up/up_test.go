@@ -122,7 +122,7 @@ func TestUp_DryRunPrintsAManifestThatItAccepts(t *testing.T) {
 	before := s.hostFiles()
 	manifestOf := func(arguments string) string {
 		output := s.up("--servers pi1 --dry-run " + arguments)
-		return output[strings.Index(output, "---") : strings.LastIndex(strings.TrimSpace(output), "\n")+1]
+		return output[strings.Index(output, "---"):]
 	}
 	printed := manifestOf("")
 	assert.Contains(t, printed, "host: 192.0.2.11")
@@ -216,5 +216,5 @@ func TestClusterAPIVersion_IsTheOneInGoMod(t *testing.T) {
 
 func TestOperations_PassShellcheck(t *testing.T) {
 	t.Parallel()
-	taskhost.Shellcheck(t, operations)
+	taskhost.Shellcheck(t, operations+surveyFunctions)
 }

@@ -1,0 +1,181 @@
+package up
+
+import (
+	"cmp"
+	"context"
+	"net/netip"
+	"slices"
+	"strings"
+)
+
+// All nodes of a cluster use one network. Its anchor is the address of one node, and each new host uses the source address of its
+// route to that anchor. A host gets settings only if its bootstrap would choose a different address.
+
+// chooseAddresses sets each node's address, and the settings of the new hosts.
+func (r *run) chooseAddresses(ctx context.Context, nodes []*node) (verdicts []verdict, _ error) {
+	families := r.blueprint.families()
+	if families == nil {
+		// K3s then derives the ranges from its address.
+		families = []family{ipv4}
+		if first := nodes[0].network; first.default4 == "" && first.default6 != "" {
+			families = []family{ipv6}
+		}
+	}
+	owner, anchor, reason := findAnchor(nodes, families[0])
+	choices := make([]choice, len(nodes))
+	err := onEachNode(nodes, func(n *node) error {
+		c := &choices[slices.Index(nodes, n)]
+		switch {
+		case n.keepsSettings:
+			*c = choice{n.currentAddress(families[0]), "as already configured"}
+		case n == owner:
+			*c = choice{anchor, reason}
+		case anchor.IsValid():
+			reported, err := n.survey(ctx, "route_to", anchor.String())
+			*c = choice{parseRoute(reported.value("route")).source, "to reach " + owner.name + " at " + anchor.String()}
+			return err
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	for i, n := range nodes {
+		n.address = choices[i].address
+		if !n.isNew || !n.network.isKnown() {
+			continue
+		}
+		if problems := n.adopt(families, anchor); problems != nil {
+			verdicts = append(verdicts, problems...)
+		} else if n.address.IsValid() {
+			r.progress.say(n.name, "K3s will use %s on %s, %s", cmp.Or(strings.Join(n.spec.NodeIPs, " and "), n.address.String()),
+				cmp.Or(n.network.interfaceOf(n.address), "a new interface"), choices[i].reason)
+		}
+	}
+	return verdicts, nil
+}
+
+// choice is a node's address, with the end of a sentence that explains it.
+type choice struct {
+	address netip.Addr
+	reason  string
+}
+
+// families returns those of the Pods' ranges, the primary one first. It returns nil if the spec sets no range.
+func (b *blueprint) families() (families []family) {
+	for _, entry := range b.serverConfig().Strings("cluster-cidr") {
+		for text := range strings.SplitSeq(entry, ",") {
+			if prefix, err := netip.ParsePrefix(strings.TrimSpace(text)); err == nil {
+				families = append(families, familyOf(prefix.Addr()))
+			}
+		}
+	}
+	return slices.Compact(families)
+}
+
+// findAnchor prefers a node that runs K3s, and then a server with settings. Otherwise the first server decides. The servers come first
+// in nodes. The address is invalid if that server has none.
+func findAnchor(nodes []*node, f family) (_ *node, _ netip.Addr, reason string) {
+	for _, isFixed := range []func(*node) bool{
+		func(n *node) bool { return n.report.Claim != "" },
+		func(n *node) bool { return n.server && n.keepsSettings },
+	} {
+		for _, n := range nodes {
+			if address := n.currentAddress(f); isFixed(n) && address.IsValid() {
+				return n, address, "as before"
+			}
+		}
+	}
+	first := nodes[0]
+	named, automatic := first.sshAddress().Addr(), first.automaticAddress(f)
+	isPrivate := named.IsPrivate() && familyOf(named) == f && first.network.interfaceOf(named) != ""
+	switch {
+	case first.network.interfaceOf(automatic) != first.network.defaultInterface(f) && automatic.IsValid():
+		return first, automatic, "which is in the endpoint's subnet"
+	case isPrivate && named != automatic:
+		return first, named, "because you have named the host by this private address"
+	}
+	return first, automatic, "which has the default route"
+}
+
+// automaticAddress returns the address that the bootstrap and K3s choose without settings. It is invalid if there is none.
+func (n *node) automaticAddress(f family) netip.Addr {
+	toEndpoint, standard := n.network.endpointRoute(f), n.network.defaultInterface(f)
+	attached := n.network.interfaceOf(toEndpoint.source)
+	// The bootstrap does not resolve a name.
+	if toEndpoint.isOnLink() && familyOf(toEndpoint.source) == f && attached != "" && attached != standard && !n.network.endpointIsName {
+		return toEndpoint.source
+	}
+	return n.network.firstOn(standard, f)
+}
+
+// currentAddress returns the address that K3s has, or gets from the existing settings. It is invalid if that is unknown.
+func (n *node) currentAddress(f family) netip.Addr {
+	configured, _, _ := strings.Cut(cmp.Or(strings.Join(n.spec.NodeIPs, ","), n.config.Effective("node-ip")), ",")
+	address, _ := netip.ParseAddr(configured) // An expression stays unknown.
+	flannelInterface := cmp.Or(n.spec.FlannelIface, n.config.Effective("flannel-iface"), n.network.flannelInterface)
+	switch {
+	case n.usesVPN:
+		return netip.Addr{}
+	case configured != "":
+		return address
+	case n.network.nodeIP.IsValid():
+		return n.network.nodeIP
+	case flannelInterface != "":
+		return n.network.firstOn(flannelInterface, f)
+	case n.maySetAddress:
+		return netip.Addr{}
+	}
+	return n.automaticAddress(f)
+}
+
+// adopt gives a new host the settings for its address, or returns why it cannot have one.
+func (n *node) adopt(families []family, anchor netip.Addr) []verdict {
+	if v, found := n.addressProblem(families); found {
+		return []verdict{v.unlessPrepared(n.mayBePrepared || n.usesVPN)}
+	}
+	if n.keepsSettings {
+		return nil
+	}
+	if !n.address.IsValid() {
+		if !anchor.IsValid() {
+			return nil
+		}
+		return []verdict{refuse(n.name, "it has no route to the cluster's address %s. Connect it to that network", anchor).unlessPrepared(n.mayBePrepared)}
+	}
+	if n.address == n.automaticAddress(families[0]) {
+		return nil
+	}
+	name := n.network.interfaceOf(n.address)
+	n.spec.NodeIPs = []string{n.address.String()}
+	for _, f := range families[1:] {
+		if other := cmp.Or(n.network.firstOn(name, f), n.network.firstOn(n.network.defaultInterface(f), f)); other.IsValid() {
+			n.spec.NodeIPs = append(n.spec.NodeIPs, other.String())
+		}
+	}
+	if name != n.network.defaultInterface(families[0]) {
+		n.spec.FlannelIface = name
+	}
+	return nil
+}
+
+func (n *node) addressProblem(families []family) (_ verdict, found bool) {
+	for _, f := range families {
+		if !slices.ContainsFunc(n.network.addresses, func(own interfaceAddress) bool { return familyOf(own.address) == f }) {
+			example := "POD_CIDR=10.42.0.0/16 SERVICE_CIDR=10.43.0.0/16"
+			if f == ipv4 {
+				example = "POD_CIDR=fd00:42::/56 SERVICE_CIDR=fd00:43::/112"
+			}
+			return refuse(n.name, "it has no %s address, but the cluster has an %[1]s range for Pods. Give the host such an address, or create the cluster "+
+				"with ranges of the other family, such as %s", f, example), true
+		}
+	}
+	if n.network.defaultInterface(families[0]) != "" {
+		return verdict{}, false
+	}
+	v := refuse(n.name, "it has no %s default route, which K3s needs even without internet access. Add one, if necessary through an unused address of its subnet",
+		families[0])
+	// With settings, K3s starts, but the host itself cannot reach Services.
+	v.isCertain = !n.keepsSettings
+	return v, true
+}

@@ -1,0 +1,176 @@
+package up
+
+import (
+	"context"
+	"fmt"
+	"net/netip"
+	"slices"
+	"strconv"
+	"strings"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/pkg/k3s"
+)
+
+const loadBalancerGuide = "https://github.com/capk3s/capk3s/blob/main/docs/up-networks.md#use-a-load-balancer"
+
+// endpointFacts is the input of the verdict on a new cluster's endpoint, whether that comes from a flag or from a manifest.
+type endpointFacts struct {
+	endpoint k3s.Endpoint
+	spec     *bootstrapv1.KThreesConfigSpec
+	config   k3s.Config
+
+	// nodes begins with a server.
+	nodes []*node
+
+	// route leads from that server to the endpoint. isAnswered is true if a device on its link has the address.
+	route      route
+	isAnswered bool
+}
+
+// checkNoServerResponds returns an error if the endpoint belongs to a running cluster.
+func (r *run) checkNoServerResponds(ctx context.Context) error {
+	if endpoint := k3s.EndpointOf(r.blueprint.cluster); r.responds(ctx, endpoint) {
+		return fmt.Errorf("nothing was changed, because a K3s server already responds at %s. Choose a different endpoint", endpoint)
+	}
+	return nil
+}
+
+func (r *run) examineEndpoint(ctx context.Context, nodes []*node) ([]verdict, error) {
+	b, first := r.blueprint, nodes[0]
+	f := endpointFacts{endpoint: k3s.EndpointOf(b.cluster), spec: b.serverSpec(), config: b.serverConfig(), nodes: nodes}
+	f.route = first.toEndpoint()
+	owner := f.owner()
+	if owner != nil && owner.server {
+		r.endpointOwner = owner.name
+	}
+	if owner == nil && f.route.isOnLink() {
+		reported, err := first.survey(ctx, "look_for_device", f.route.destination.String())
+		if err != nil {
+			return nil, fmt.Errorf("host %s: %w", first.name, err)
+		}
+		f.isAnswered = reported.has("found")
+	}
+	return f.judge(), nil
+}
+
+// owner returns the host whose own address is the endpoint, or nil. That can also be its address behind NAT.
+func (f endpointFacts) owner() *node {
+	address, err := netip.ParseAddr(f.endpoint.Host)
+	if err != nil {
+		address = f.route.destination
+	}
+	for _, n := range f.nodes {
+		if address.IsValid() && (n.sshAddress().Addr() == address || n.network.interfaceOf(address) != "") {
+			return n
+		}
+	}
+	return nil
+}
+
+func (f endpointFacts) judge() []verdict {
+	if verdicts := f.judgeName(); slices.ContainsFunc(verdicts, func(v verdict) bool { return v.isCertain }) {
+		return verdicts
+	}
+	virtual, isKnown := findKubeVIP(f.spec)
+	var verdicts []verdict
+	switch owner := f.owner(); {
+	case owner != nil:
+		verdicts = f.judgeOwnAddress(owner, virtual != nil)
+	case virtual != nil:
+		verdicts = f.judgeVirtualIP(virtual)
+	case isKnown && f.route.isOnLink() && !f.isAnswered:
+		v := refuse("", "nothing serves the endpoint %s: no device has the address %s, and the spec runs no kube-vip. Start your load balancer first. "+
+			"For a virtual IP, use --endpoint %[2]s without VIRTUAL_IP=false, and add any name to serverConfig.tlsSan", f.endpoint, f.route.destination)
+		verdicts = []verdict{v.unlessPrepared(mayAddSoftware(f.spec))}
+	}
+	return append(f.judgeName(), verdicts...)
+}
+
+func (f endpointFacts) judgeName() (verdicts []verdict) {
+	for _, n := range f.nodes {
+		editsHosts := n.mayBePrepared || slices.ContainsFunc(f.spec.Files, func(file bootstrapv1.File) bool { return strings.HasPrefix(file.Path, "/etc/") })
+		switch {
+		case n.network.isUnresolved:
+			v := refuse(n.name, "it cannot resolve the endpoint %s. Add that name to the DNS server of the hosts, or use an IP address", f.endpoint.Host)
+			verdicts = append(verdicts, v.unlessPrepared(editsHosts))
+		case n.network.isNotInDNS && n.server:
+			v := refuse(n.name, "only /etc/hosts or mDNS has the endpoint %s, but the providers' Pods need DNS. Add that name to the DNS server of the hosts, "+
+				"or use an IP address", f.endpoint.Host)
+			verdicts = append(verdicts, v.unlessPrepared(mayAddSoftware(f.spec)))
+		}
+	}
+	return verdicts
+}
+
+func (f endpointFacts) judgeOwnAddress(owner *node, hasKubeVIP bool) []verdict {
+	hasOtherServer := slices.ContainsFunc(f.nodes, func(n *node) bool { return n.server && n != owner })
+	switch {
+	case hasOtherServer && hasKubeVIP:
+		return []verdict{refuse("", "the endpoint %s is the address of host %s, which would not be the only server. Use an unused address for the virtual IP, "+
+			"or that of a load balancer. To depend on that host nevertheless, set VIRTUAL_IP=false", f.endpoint.Host, owner.name)}
+	case !owner.server:
+		// A load balancer may run on a worker.
+		return []verdict{doubt("", "the endpoint %s is the address of the worker %s. The cluster works only if a load balancer runs there", f.endpoint.Host, owner.name)}
+	case !f.hasListenPort():
+		return []verdict{f.portMismatch().unlessPrepared(mayAddSoftware(f.spec))}
+	case hasOtherServer:
+		return []verdict{doubt("", "the endpoint %s is the address of host %s, so the API fails with that host, and its Machine cannot be replaced", f.endpoint.Host, owner.name)}
+	}
+	return nil
+}
+
+func (f endpointFacts) hasListenPort() bool {
+	return strconv.Itoa(int(f.endpoint.Port)) == f.config.Effective("https-listen-port")
+}
+
+func (f endpointFacts) portMismatch() verdict {
+	return refuse("", "the endpoint has the port %d, but K3s listens on %s. Use the same port in the Cluster's spec.controlPlaneEndpoint and in serverConfig.httpsListenPort",
+		f.endpoint.Port, f.config.Effective("https-listen-port"))
+}
+
+func (f endpointFacts) judgeVirtualIP(virtual *kubeVIP) (verdicts []verdict) {
+	dataDir, listenPort := f.config.DataDir(), f.config.Effective("https-listen-port")
+	if stray := virtual.strayPath(dataDir); stray != "" {
+		v := refuse("", "kube-vip would not start, because it uses %s, but K3s' data directory is %s. Use that directory in the path and the content of the file "+
+			"kube-vip.yaml, and in the commands that name it", stray, dataDir)
+		verdicts = append(verdicts, v.unlessPrepared(mayPrepareHost(f.spec)))
+	}
+	if virtual.port != listenPort {
+		verdicts = append(verdicts, refuse("", "kube-vip expects the API on port %s, but K3s listens on %s. Set the variable port in the file kube-vip.yaml", virtual.port, listenPort))
+	}
+	address, err := netip.ParseAddr(f.endpoint.Host)
+	if err != nil {
+		address = f.route.destination
+	}
+	if virtual.address.IsValid() && address.IsValid() && virtual.address != address {
+		v := refuse("", "the Cluster's endpoint is %s, but the file kube-vip.yaml has %s. Replace that address everywhere in the manifest", f.endpoint.Host, virtual.address)
+		// A router or a load balancer may forward the endpoint to the virtual IP.
+		v.isCertain = !f.isAnswered && !f.route.viaRouter
+		return append(verdicts, v)
+	}
+	if !f.hasListenPort() && !virtual.balances {
+		verdicts = append(verdicts, f.portMismatch().unlessPrepared(mayAddSoftware(f.spec)))
+	}
+	if !virtual.usesARP {
+		return verdicts
+	}
+	if f.isAnswered {
+		return append(verdicts, refuse("", "the endpoint %s is in use: a different device has that address. Choose an unused one. If it is your load balancer, "+
+			"or the network is a cloud's, see %s", address, loadBalancerGuide))
+	}
+	for _, n := range f.nodes {
+		if toEndpoint := n.network.endpointRoute(familyOf(address)); n.server && n.network.isKnown() && toEndpoint.destination.IsValid() && !toEndpoint.isOnLink() {
+			v := refuse(n.name, "the endpoint %s is outside its subnets, so kube-vip cannot announce it. Choose an unused address beside %s. For a load balancer, "+
+				"or a network without ARP, see %s", address, n.address, loadBalancerGuide)
+			verdicts = append(verdicts, v.unlessPrepared(n.mayBePrepared))
+		}
+	}
+	return verdicts
+}
+
+// mayAddSoftware reports whether a spec has commands or files beyond those of the flavor, which could run a load balancer or a CNI.
+func mayAddSoftware(spec *bootstrapv1.KThreesConfigSpec) bool {
+	hasOwnFile := slices.ContainsFunc(spec.Files, func(file bootstrapv1.File) bool { return !strings.HasSuffix(file.Path, "/kube-vip.yaml") })
+	return hasOwnFile || mayPrepareHost(spec) || len(spec.PostK3sCommands) > 0
+}

@@ -1,0 +1,51 @@
+package up
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
+)
+
+const requirements = "https://github.com/capk3s/capk3s/blob/main/docs/ssh.md#requirements"
+
+// firewallRules is what a host's firewall must admit. Only the API is opened to everyone, because VXLAN has no authentication.
+type firewallRules struct {
+	apiPort string
+
+	// ranges has those of the Pods and the Services.
+	ranges []string
+	nodes  []*node
+}
+
+func (b *blueprint) firewallRules(nodes []*node) firewallRules {
+	return firewallRules{apiPort: b.serverPort(), ranges: slices.Concat(b.ranges("cluster-cidr"), b.ranges("service-cidr")), nodes: nodes}
+}
+
+// remedyFor returns the commands for a node's firewall, or says where else to look.
+func (f firewallRules) remedyFor(n *node) string {
+	sources := slices.Clone(f.ranges)
+	for _, other := range f.nodes {
+		if other != n && other.address.IsValid() {
+			sources = append(sources, other.address.String())
+		}
+	}
+	forEachSource := "for source in " + output.ShellWords(sources...) + "; do %s; done"
+	var commands string
+	switch n.network.firewall {
+	case "firewalld":
+		commands = fmt.Sprintf(forEachSource, "sudo firewall-cmd --permanent --zone=trusted --add-source=$source")
+		if n.server {
+			commands += "; sudo firewall-cmd --permanent --add-port=" + f.apiPort + "/tcp"
+		}
+		commands += "; sudo firewall-cmd --reload"
+	case "ufw":
+		commands = fmt.Sprintf(forEachSource, "sudo ufw allow from $source")
+		if n.server {
+			commands += "; sudo ufw allow " + f.apiPort + "/tcp"
+		}
+	default:
+		return "Check the routes, the host's own rules (sudo iptables -S, sudo nft list ruleset), and your cloud's firewall or security group. For the ports, see " + requirements
+	}
+	return fmt.Sprintf("%s is active. Your cloud may have a firewall too. To admit the cluster, run on that host: %s", n.network.firewall, commands)
+}

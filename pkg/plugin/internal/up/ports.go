@@ -1,0 +1,267 @@
+package up
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"net/netip"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"syscall"
+	"time"
+
+	"github.com/capk3s/capk3s/pkg/k3s"
+)
+
+const (
+	etcdClientPort = 2379
+	etcdPeerPort   = 2380
+	kubeletPort    = 10250
+
+	// portTimeout is that of survey.sh.
+	portTimeout = 5 * time.Second
+
+	// maxNamedSources limits the list in a message.
+	maxNamedSources = 4
+)
+
+// portState is the result of a probe. It is empty if the host has no program for that.
+type portState string
+
+const (
+	portOpen portState = "open"
+	// portClosed means that the destination has responded, so the port will be reachable once K3s listens.
+	portClosed   portState = "closed"
+	portDropped  portState = "dropped"
+	portRejected portState = "rejected"
+)
+
+// probe is one TCP connection that the cluster needs.
+type probe struct {
+	// from is nil for this computer, and to is nil for a load balancer.
+	from, to *node
+	target   netip.AddrPort
+
+	// isVital is false if only a feature needs the connection. mustBeOpen is true if a program already listens.
+	isVital, mustBeOpen bool
+
+	state portState
+}
+
+func (p *probe) hasFailed() bool {
+	return p.state == portDropped || p.state == portRejected || (p.mustBeOpen && p.state == portClosed)
+}
+
+// portPlan has the settings that determine the probes.
+type portPlan struct {
+	apiPort, endpointPort uint16
+	hasEtcd               bool
+
+	// owner is the host whose own address is the endpoint, or nil. hasLoadBalancer is true if kube-vip does not serve it either.
+	owner           *node
+	hasLoadBalancer bool
+
+	// hasProxy is true if this computer may reach the API through a proxy.
+	hasProxy bool
+}
+
+// probes returns the connections to and from the new nodes. Each has a server at one end, so their number is linear in the workers.
+func (plan portPlan) probes(nodes []*node) (probes []*probe) {
+	add := func(from, to *node, address netip.Addr, port uint16, isVital bool) *probe {
+		p := &probe{from: from, to: to, target: netip.AddrPortFrom(address, port), isVital: isVital}
+		if address.IsValid() {
+			probes = append(probes, p)
+		}
+		return p
+	}
+	for _, server := range nodes {
+		if !server.server {
+			continue
+		}
+		for _, other := range nodes {
+			if !server.isNew && !other.isNew {
+				continue
+			}
+			// The providers run on the servers, and log in to every host.
+			add(server, other, other.sshAddress().Addr(), other.sshAddress().Port(), true).mustBeOpen = true
+			if other == server {
+				continue
+			}
+			add(other, server, server.address, plan.apiPort, true)
+			add(other, server, server.address, kubeletPort, false)
+			if !other.server {
+				add(server, other, other.address, kubeletPort, false)
+			} else if plan.hasEtcd {
+				add(other, server, server.address, etcdClientPort, true)
+				add(other, server, server.address, etcdPeerPort, true)
+			}
+		}
+		if server.isNew && !plan.hasLoadBalancer {
+			// A firewall on the way may admit only the virtual IP, but the host's own rarely does.
+			isCertain := server == plan.owner || (plan.owner == nil && server.network.firewall != "")
+			add(nil, server, server.addressForClients(), plan.apiPort, isCertain && !plan.hasProxy)
+		}
+	}
+	if !plan.hasLoadBalancer {
+		return probes
+	}
+	// These are not vital, because some load balancers drop connections until they have a healthy server.
+	for _, n := range nodes {
+		if n.isNew {
+			add(n, nil, n.toEndpoint().destination, plan.endpointPort, false)
+		}
+	}
+	if first := nodes[0]; first.isNew && !plan.hasProxy {
+		add(nil, nil, first.toEndpoint().destination, plan.endpointPort, false)
+	}
+	return probes
+}
+
+// addressForClients returns the address that stands for the endpoint until a server has that.
+func (n *node) addressForClients() netip.Addr {
+	if toEndpoint := n.toEndpoint(); toEndpoint.isOnLink() {
+		return toEndpoint.source
+	}
+	return n.sshAddress().Addr()
+}
+
+func (r *run) examinePorts(ctx context.Context, nodes []*node) ([]verdict, error) {
+	b := r.blueprint
+	endpoint := k3s.EndpointOf(b.cluster)
+	apiPort, _ := strconv.ParseUint(b.serverPort(), 10, 16) // The spec is valid.
+	virtual, _ := findKubeVIP(b.serverSpec())
+	owner := endpointFacts{endpoint: endpoint, nodes: nodes, route: nodes[0].toEndpoint()}.owner()
+	proxy, _ := http.ProxyFromEnvironment(&http.Request{URL: &url.URL{Scheme: "https", Host: endpoint.String()}}) // An invalid proxy is not used.
+	plan := portPlan{
+		apiPort: uint16(apiPort), endpointPort: uint16(endpoint.Port), hasEtcd: !k3s.UsesDatastore(b.serverSpec()),
+		owner: owner, hasLoadBalancer: virtual == nil && owner == nil, hasProxy: proxy != nil,
+	}
+	probes := plan.probes(nodes)
+	var local sync.WaitGroup
+	for _, p := range probes {
+		if p.from == nil {
+			// The probe may use a login, and so must not run beside the host's own probes.
+			login := cmp.Or(p.to, nodes[0]).secondLogin()
+			local.Go(func() {
+				defer login.disconnect()
+				p.state = r.probeFromHere(ctx, login, p.target)
+			})
+		}
+	}
+	err := onEachNode(nodes, func(n *node) error { return n.runProbes(ctx, probes) })
+	local.Wait()
+	if err != nil || ctx.Err() != nil {
+		return nil, cmp.Or(ctx.Err(), err)
+	}
+	return judgePorts(nodes, probes, b.firewallRules(nodes)), nil
+}
+
+// runProbes sets the state of the probes that start at the node.
+func (n *node) runProbes(ctx context.Context, probes []*probe) error {
+	own := slices.DeleteFunc(slices.Clone(probes), func(p *probe) bool { return p.from != n })
+	if len(own) == 0 {
+		return nil
+	}
+	words := []string{"probe_ports"}
+	for _, p := range own {
+		words = append(words, p.target.Addr().String(), strconv.Itoa(int(p.target.Port())))
+	}
+	reported, err := n.survey(ctx, words...)
+	states := map[string]portState{}
+	for _, entry := range reported["port"] {
+		if fields := strings.Fields(entry); len(fields) == 3 {
+			states[net.JoinHostPort(fields[0], fields[1])] = portState(fields[2])
+		}
+	}
+	for _, p := range own {
+		p.state = states[p.target.String()]
+	}
+	return err
+}
+
+func (s *session) probeFromHere(ctx context.Context, h *host, target netip.AddrPort) portState {
+	ctx, cancel := context.WithTimeout(ctx, portTimeout)
+	defer cancel()
+	conn, err := s.dialFromHere(ctx, h, target.String())
+	switch {
+	case err == nil:
+		_ = conn.Close()
+		return portOpen
+	case errors.Is(err, syscall.ECONNREFUSED):
+		return portClosed
+	case ctx.Err() != nil:
+		return portDropped
+	}
+	return portRejected
+}
+
+// judgePorts returns a verdict for each destination that is filtered, or whose firewall would filter the traffic of Pods.
+func judgePorts(nodes []*node, probes []*probe, rules firewallRules) (verdicts []verdict) {
+	failed := map[*node][]*probe{}
+	for _, p := range probes {
+		if p.hasFailed() {
+			failed[p.to] = append(failed[p.to], p)
+		}
+	}
+	for _, n := range nodes {
+		switch {
+		case failed[n] != nil:
+			v := doubt(n.name, "%s. %s", describeFailures(failed[n]), rules.remedyFor(n))
+			v.isCertain = slices.ContainsFunc(failed[n], func(p *probe) bool { return p.isVital })
+			verdicts = append(verdicts, v.unlessPrepared(n.isNew && n.mayBePrepared))
+		case n.isNew && n.network.firewall != "" && !n.network.admitsPods:
+			verdicts = append(verdicts, doubt(n.name, "its firewall may block the traffic of Pods and UDP. %s", rules.remedyFor(n)))
+		}
+	}
+	if failed[nil] != nil {
+		verdicts = append(verdicts, doubt("", "the endpoint's %s. Unless your load balancer does that while it has no healthy server, check its firewall and its port",
+			describeFailures(failed[nil])))
+	}
+	return verdicts
+}
+
+// describeFailures groups the ports that fail in the same way from the same sources.
+func describeFailures(failed []*probe) string {
+	type failure struct {
+		target netip.AddrPort
+		state  portState
+	}
+	var failures []failure
+	sources := map[failure][]string{}
+	for _, p := range failed {
+		f, source := failure{p.target, p.state}, "this computer"
+		if p.from != nil {
+			source = p.from.name
+		}
+		if sources[f] == nil {
+			failures = append(failures, f)
+		}
+		sources[f] = append(sources[f], source)
+	}
+	symptoms := map[portState]string{
+		portDropped: "filtered (no response)", portRejected: "filtered (rejected, or no route)", portClosed: "closed (refused)",
+	}
+	var endings []string
+	ports := map[string][]string{}
+	for _, f := range failures {
+		names := sources[f]
+		if len(names) > maxNamedSources {
+			names = append(names[:maxNamedSources], fmt.Sprint(len(names)-maxNamedSources, " more"))
+		}
+		ending := fmt.Sprintf("of %s is %s for %s", f.target.Addr(), symptoms[f.state], strings.Join(names, ", "))
+		if ports[ending] == nil {
+			endings = append(endings, ending)
+		}
+		ports[ending] = append(ports[ending], strconv.Itoa(int(f.target.Port())))
+	}
+	for i, ending := range endings {
+		endings[i] = "TCP port " + strings.Join(ports[ending], ", ") + " " + ending
+	}
+	return strings.Join(endings, "; ")
+}

@@ -1,0 +1,47 @@
+package up
+
+import (
+	"errors"
+	"fmt"
+)
+
+// verdict is a problem that a check has found before any change.
+type verdict struct {
+	// host is empty for a problem of the whole cluster.
+	host, text string
+
+	// isCertain is true if the command cannot succeed. Otherwise the verdict is a warning.
+	isCertain bool
+}
+
+func refuse(host, format string, args ...any) verdict {
+	return verdict{host: host, text: fmt.Sprintf(format, args...), isCertain: true}
+}
+
+func doubt(host, format string, args ...any) verdict {
+	return verdict{host: host, text: fmt.Sprintf(format, args...)}
+}
+
+// unlessPrepared turns a refusal into a warning if the spec has commands or files that could correct the problem.
+func (v verdict) unlessPrepared(mayBePrepared bool) verdict {
+	if v.isCertain && mayBePrepared {
+		return doubt(v.host, "unless the spec's commands or files correct this, the command will not finish: %s", v.text)
+	}
+	return v
+}
+
+// announce prints the warnings, and returns an error with the refusals.
+func (s *session) announce(verdicts []verdict) (err error) {
+	for _, v := range verdicts {
+		text := v.text
+		if v.host != "" {
+			text = "host " + v.host + ": " + text
+		}
+		if v.isCertain {
+			err = errors.Join(err, errors.New(text))
+		} else {
+			s.progress.warn("%s", text)
+		}
+	}
+	return err
+}
