@@ -60,6 +60,8 @@ nav:
   - Bootstrap: bootstrap.md
   - High availability: high-availability.md
   - Self-management: self-management.md
+  - Networks for up: up-networks.md
+  - Up without internet access: up-offline.md
   - Self-managed providers: self-managed-providers.md
   - cert-manager: cert-manager.md
   - Hosted control planes: hosted.md
