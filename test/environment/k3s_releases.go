@@ -25,8 +25,9 @@ type K3sReleases struct {
 
 	dir string
 
-	// images is nil until serve is called.
-	images registry
+	// images and downloads are nil until serve is called.
+	images    registry
+	downloads http.Handler
 }
 
 // OpenK3sReleases lists the releases in a directory. It does not run them.
@@ -79,6 +80,7 @@ func (r *K3sReleases) serve(mux *http.ServeMux) error {
 		return err
 	}
 	r.images = images
+	r.downloads = mux
 	for _, host := range registryHosts {
 		mux.Handle("GET "+host+"/v2/", images.handler())
 	}
