@@ -60,7 +60,7 @@ func (r *removal) Text(to io.Writer) error {
 	case r.keepFiles != "":
 		fmt.Fprintf(w, "Removed cluster %s.\n", r.Cluster)
 	default:
-		fmt.Fprintf(w, "Removed cluster %s. Unless you want to recover it from a snapshot, run: rm -f %[1]s-????????-??????.* %[1]s.kubeconfig\n", r.Cluster)
+		fmt.Fprintf(w, "Removed cluster %s. Unless you want to recover it from a snapshot, run: rm -f %[1]s-????????-??????.* %[1]s.kubeconfig %[1]s.log\n", r.Cluster)
 	}
 	if r.keepFiles != "" {
 		fmt.Fprintf(w, "Keep its files, because %s\n", r.keepFiles)

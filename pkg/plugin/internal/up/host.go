@@ -22,7 +22,6 @@ import (
 	"github.com/capk3s/capk3s/internal/existinghosts/hostscript"
 	"github.com/capk3s/capk3s/internal/remote/sshauth"
 	"github.com/capk3s/capk3s/internal/remote/sshclient"
-	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
@@ -214,13 +213,21 @@ func (h *host) callWith(ctx context.Context, functions string, words ...string) 
 			key, value, _ := strings.Cut(strings.TrimSpace(entry), " ")
 			reported[key] = append(reported[key], value)
 		} else {
-			lastWords = text.Truncate(output.OneLine(line), 300)
+			lastWords = firstWords(output.OneLine(line), 300)
 		}
 	}
 	if !reported.has("done") {
 		return nil, fmt.Errorf("the step %s failed: %s", words[0], lastWords)
 	}
 	return reported, nil
+}
+
+// firstWords shortens a line between words, because the redaction would not recognize a part of a secret.
+func firstWords(line string, limit int) string {
+	if len(line) <= limit {
+		return line
+	}
+	return line[:strings.LastIndex(line[:limit], " ")+1] + "..."
 }
 
 var architectures = map[string]string{"x86_64": "amd64", "aarch64": "arm64", "armv7l": "arm", "armv8l": "arm"}

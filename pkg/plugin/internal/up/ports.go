@@ -6,16 +6,17 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"net/http"
 	"net/netip"
-	"net/url"
 	"slices"
 	"strconv"
 	"strings"
-	"sync"
 	"syscall"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
+	"github.com/capk3s/capk3s/internal/remote/openssh"
+	"github.com/capk3s/capk3s/internal/remote/tunnel"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -137,27 +138,26 @@ func (r *run) examinePorts(ctx context.Context, nodes []*node) ([]verdict, error
 	apiPort, _ := strconv.ParseUint(b.serverPort(), 10, 16) // The spec is valid.
 	virtual, _ := findKubeVIP(b.serverSpec())
 	owner := endpointFacts{endpoint: endpoint, nodes: nodes, route: nodes[0].toEndpoint()}.owner()
-	proxy, _ := http.ProxyFromEnvironment(&http.Request{URL: &url.URL{Scheme: "https", Host: endpoint.String()}}) // An invalid proxy is not used.
 	plan := portPlan{
 		apiPort: uint16(apiPort), endpointPort: uint16(endpoint.Port), hasEtcd: !k3s.UsesDatastore(b.serverSpec()),
-		owner: owner, hasLoadBalancer: virtual == nil && owner == nil, hasProxy: proxy != nil,
+		owner: owner, hasLoadBalancer: virtual == nil && owner == nil, hasProxy: tunnel.ProxyFor(endpoint.String()) != nil,
 	}
 	probes := plan.probes(nodes)
-	var local sync.WaitGroup
+	var local errgroup.Group
 	for _, p := range probes {
 		if p.from == nil {
-			// The probe may use a login, and so must not run beside the host's own probes.
+			// Behind a jump host, the probe needs a login beside that of the host's own probes.
 			login := cmp.Or(p.to, nodes[0]).secondLogin()
-			local.Go(func() {
+			local.Go(func() (err error) {
 				defer login.disconnect()
-				p.state = r.probeFromHere(ctx, login, p.target)
+				p.state, err = r.probeFromHere(ctx, login, p.target)
+				return err
 			})
 		}
 	}
 	err := onEachNode(nodes, func(n *node) error { return n.runProbes(ctx, probes) })
-	local.Wait()
-	if err != nil || ctx.Err() != nil {
-		return nil, cmp.Or(ctx.Err(), err)
+	if err := cmp.Or(local.Wait(), ctx.Err(), err); err != nil {
+		return nil, err
 	}
 	return judgePorts(nodes, probes, b.firewallRules(nodes)), nil
 }
@@ -185,20 +185,23 @@ func (n *node) runProbes(ctx context.Context, probes []*probe) error {
 	return err
 }
 
-func (s *session) probeFromHere(ctx context.Context, h *host, target netip.AddrPort) portState {
+// probeFromHere returns an error if a host behind a jump host does not forward connections.
+func (s *session) probeFromHere(ctx context.Context, h *host, target netip.AddrPort) (portState, error) {
 	ctx, cancel := context.WithTimeout(ctx, portTimeout)
 	defer cancel()
 	conn, err := s.dialFromHere(ctx, h, target.String())
 	switch {
 	case err == nil:
 		_ = conn.Close()
-		return portOpen
+		return portOpen, nil
 	case errors.Is(err, syscall.ECONNREFUSED):
-		return portClosed
+		return portClosed, nil
+	case errors.Is(err, openssh.ErrProhibited):
+		return "", fmt.Errorf("host %s: %w", h.name, err)
 	case ctx.Err() != nil:
-		return portDropped
+		return portDropped, nil
 	}
-	return portRejected
+	return portRejected, nil
 }
 
 // judgePorts returns a verdict for each destination that is filtered, or whose firewall would filter the traffic of Pods.
