@@ -5,6 +5,7 @@ set -eu
 kube_vip=v1.2.3
 local_path=v0.0.37
 cert_manager=v1.21.1
+coredns=1.14.6
 
 mkdir -p "$1"
 cd "$1"
@@ -18,6 +19,7 @@ extract() {
 
 extract ghcr.io/kube-vip/kube-vip:$kube_vip /kube-vip
 extract rancher/local-path-provisioner:$local_path /usr/bin/local-path-provisioner
+extract rancher/mirrored-coredns-coredns:$coredns /coredns
 for name in controller webhook cainjector; do
 	extract quay.io/jetstack/cert-manager-$name:$cert_manager /app/cmd/$name/$name
 done

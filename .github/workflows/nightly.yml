@@ -124,7 +124,8 @@ jobs:
       fail-fast: false
       matrix:
         group: [quick-start, class, rotations, failures|held, in-place, own-host|cloud-init, datastore, takeover|hosted|hosted-three, readme|settings|keys,
-          ssh-one|ssh, ssh-recovery, virtual-ip, nat, site-one, site-three, site-repair, first-cluster, up-one, up-three, up-runbooks, up-dead-host, up-previous, up-stall, faults]
+          ssh-one|ssh, ssh-recovery, virtual-ip, nat, site-one, site-three, site-repair, first-cluster, up-one, up-three, up-runbooks, up-dead-host, up-previous, up-stall,
+          up-networks, up-cni, up-offline, faults]
     env: {INPUTS: /var/tmp/inputs}
     steps:
     - uses: actions/checkout@v6
@@ -135,9 +136,11 @@ jobs:
       with: {version: v4.2.0}
     - run: .github/download-inputs.sh "$INPUTS"
       if: matrix.group != 'faults'
+    - run: sudo apt-get update && sudo apt-get install --yes docker-registry
+      if: matrix.group == 'up-offline'
     - run: >-
         sudo make test-real PATH="$PATH" GROUP='${{ matrix.group }}'
-        KUBE_VIP_DIR="$INPUTS" LOCAL_PATH_DIR="$INPUTS" CERT_MANAGER_DIR="$INPUTS" CERT_MANAGER_CHART="$INPUTS/cert-manager"
+        KUBE_VIP_DIR="$INPUTS" LOCAL_PATH_DIR="$INPUTS" COREDNS_DIR="$INPUTS" CERT_MANAGER_DIR="$INPUTS" CERT_MANAGER_CHART="$INPUTS/cert-manager"
       if: matrix.group != 'faults'
     - run: sudo make test-faults PATH="$PATH" SEED=0
       if: matrix.group == 'faults'
