@@ -155,7 +155,7 @@ func (r *run) use(b *blueprint) (err error) {
 	ignoresVersion := r.version != "" && !recovers
 	comparesWithCluster := r.mode == hostAddition || r.mode == backupOnly
 	if (r.manifest != "" || ignoresVersion) && !comparesWithCluster {
-		r.progress.say(r.name, "The cluster keeps its settings, because --filename and --version apply only to a new cluster%s", r.adviceToStartOver())
+		r.progress.say(r.name, "The cluster keeps its settings, because --filename and --version apply only to a new cluster")
 	}
 	if !r.namesHosts() && r.mode != backupOnly {
 		if r.hosts, err = r.hostsOf(b); err != nil {

@@ -26,14 +26,6 @@ func (b *blueprint) wasRemoved() bool {
 	return b.isUnfinishedCreation() && fileExists(removalRecordOf(b.file))
 }
 
-// adviceToStartOver returns a further sentence for a creation that resumes, or else "".
-func (r *run) adviceToStartOver() string {
-	if r.mode != resumedCreation {
-		return ""
-	}
-	return ". To start over with different ones, first run: clusterctl k3s down " + r.name
-}
-
 // recordRemoval lets the next "up" start over.
 func (t *teardown) recordRemoval() error {
 	b := t.blueprint

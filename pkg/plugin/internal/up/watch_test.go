@@ -179,7 +179,7 @@ func TestUp_DiagnosesWhileClusterctlRuns(t *testing.T) {
 
 	output := s.upInHaste(createOnOneHost, func(r *run) {
 		r.clusterctl = func(ctx context.Context, args ...string) error {
-			if args[0] != "init" {
+			if args[0] != "init" || args[1] == "list-images" {
 				return nil
 			}
 			return r.runLogged(exec.CommandContext(ctx, "sh", "-c", `echo "Fetching providers"; echo "Waiting for cert-manager"; exec sleep 600`))
