@@ -15,6 +15,8 @@ import (
 	"regexp"
 	"strconv"
 	"sync"
+
+	"golang.org/x/crypto/ssh"
 )
 
 // maxLogins stays below the ten unauthenticated connections from which sshd drops new ones, because all may pass one jump host.
@@ -127,20 +129,14 @@ func (c *Client) Close() {
 	_ = os.RemoveAll(c.directory) // It has no secrets.
 }
 
-// Connect returns a connection to the control socket of a login. It logs in unless an earlier process is still connected. The error of
-// a failed login is an [*Error].
-func (c *Client) Connect(ctx context.Context, login Login) (net.Conn, error) {
+// Connect returns the client of a login, which all callers share and none may close. It logs in unless an earlier process is still
+// connected. The error of a failed login is an [*Error].
+func (c *Client) Connect(ctx context.Context, login Login) (*ssh.Client, error) {
 	m, err := c.masterFor(ctx, login)
 	if err != nil {
 		return nil, err
 	}
-	return m.connect(login)
-}
-
-// LogIn is like [Client.Connect], and only starts the process.
-func (c *Client) LogIn(ctx context.Context, login Login) error {
-	_, err := c.masterFor(ctx, login)
-	return err
+	return m.client, nil
 }
 
 func (c *Client) slotFor(login Login) (*slot, error) {

@@ -23,15 +23,11 @@ var connectFailures = map[string]error{
 // Dial lets the host of a login connect to HOST:PORT. The error is an [*Error] if the login has failed or ended, [ErrProhibited], or
 // that of the host's attempt, such as [syscall.ECONNREFUSED].
 func (c *Client) Dial(ctx context.Context, login Login, address string) (net.Conn, error) {
-	m, err := c.masterFor(ctx, login)
+	client, err := c.Connect(ctx, login)
 	if err != nil {
 		return nil, err
 	}
-	forwarder, err := m.forwarder()
-	if err != nil {
-		return nil, err
-	}
-	channel, err := forwarder.DialContext(ctx, "tcp", address)
+	channel, err := client.DialContext(ctx, "tcp", address)
 	rejected, isRejected := errors.AsType[*ssh.OpenChannelError](err)
 	switch {
 	case err == nil:

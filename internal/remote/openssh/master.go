@@ -8,7 +8,6 @@ import (
 	"os"
 	"os/exec"
 	"slices"
-	"sync"
 	"syscall"
 	"time"
 
@@ -37,8 +36,11 @@ type master struct {
 	process *os.Process
 	exited  chan struct{}
 
-	// forwarder is shared by all forwarded connections, because ssh exits if a client leaves while the host is opening its channel.
-	forwarder func() (*ssh.Client, error)
+	// client is the only connection to the socket, because ssh exits if one is closed while it has a channel.
+	client *ssh.Client
+
+	// disconnected is closed when that connection has ended.
+	disconnected chan struct{}
 }
 
 // start logs in. It prompts on the terminal, unless that is nil. path is the prefix of the files that it writes.
@@ -70,8 +72,11 @@ func (c *Client) start(ctx context.Context, login Login, path string, terminal *
 	if err != nil {
 		return nil, fmt.Errorf("starting ssh: %w", err)
 	}
-	m.forwarder = sync.OnceValues(func() (*ssh.Client, error) { return m.newClient(login) })
 	if m.awaitSocket(ctx, timeout) {
+		if m.connect() != nil {
+			m.stop()
+			return nil, login.lostError()
+		}
 		return m, nil
 	}
 	timedOut := m.isRunning()
@@ -141,19 +146,17 @@ func (m *master) awaitSocket(ctx context.Context, timeout <-chan time.Time) bool
 	}
 }
 
-func (m *master) isRunning() bool {
-	select {
-	case <-m.exited:
-		return false
-	default:
-		return true
-	}
-}
+func (m *master) isRunning() bool { return !isClosed(m.exited) }
 
-// isConnected returns false for a process that is about to exit, which removes its socket first.
-func (m *master) isConnected() bool {
-	_, err := os.Stat(m.socket)
-	return err == nil && m.isRunning()
+func (m *master) isConnected() bool { return m.isRunning() && !isClosed(m.disconnected) }
+
+func isClosed(channel <-chan struct{}) bool {
+	select {
+	case <-channel:
+		return true
+	default:
+		return false
+	}
 }
 
 // stop first sends a signal that lets ssh restore the terminal during a prompt.
@@ -167,23 +170,20 @@ func (m *master) stop() {
 	}
 }
 
-func (m *master) connect(login Login) (net.Conn, error) {
+func (m *master) connect() error {
 	conn, err := net.Dial("unix", m.socket)
 	if err != nil {
-		return nil, login.lostError()
-	}
-	return conn, nil
-}
-
-func (m *master) newClient(login Login) (*ssh.Client, error) {
-	conn, err := m.connect(login)
-	if err != nil {
-		return nil, err
+		return err
 	}
 	connection, channels, requests, err := ssh.NewControlClientConn(conn)
 	if err != nil {
-		_ = conn.Close()
-		return nil, login.lostError()
+		return errors.Join(err, conn.Close())
 	}
-	return ssh.NewClient(connection, channels, requests), nil
+	m.client = ssh.NewClient(connection, channels, requests)
+	m.disconnected = make(chan struct{})
+	go func() {
+		_ = m.client.Wait() // The next login reports a lasting cause.
+		close(m.disconnected)
+	}()
+	return nil
 }

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"io"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/crypto/ssh"
@@ -22,9 +23,13 @@ const sudoCommand = `cat | sh -c 'exec 3<&0 </dev/null; sudo -n sh /proc/$$/fd/3
 // Connection is a login to a host. After an error, it may be unusable.
 type Connection struct {
 	target *Target
-	client *ssh.Client
-	conn   *limitedConn
 	cancel context.CancelFunc
+
+	// run returns the error of [runSession].
+	run func(command string, stdin io.Reader, stdout, stderr io.Writer) error
+
+	// remaining is the number of bytes that the host may still send.
+	remaining *atomic.Int64
 }
 
 // Close ends the login.
@@ -58,14 +63,11 @@ func (c *Connection) runScript(command, script string) (string, *refusal.Error) 
 // execute quotes no part of secret in its errors. It quotes the standard output only if that is a [strings.Builder].
 func (c *Connection) execute(command string, stdin io.Reader, stdout io.Writer, secret string) *refusal.Error {
 	t := c.target
-	session, err := c.client.NewSession()
-	if err != nil {
-		return t.unreachable("the host did not open a session")
-	}
-	defer session.Close()
 	var stderr bytes.Buffer
-	session.Stdin, session.Stdout, session.Stderr = stdin, stdout, &stderr
-	err = session.Run(command)
+	err := c.run(command, stdin, stdout, &stderr)
+	if errors.Is(err, errNoSession) {
+		return t.unreachable(err.Error())
+	}
 	if exit, found := errors.AsType[*ssh.ExitError](err); found {
 		said := lastWords(stderr.String(), secret)
 		if output, isText := stdout.(*strings.Builder); isText {
@@ -78,4 +80,21 @@ func (c *Connection) execute(command string, stdin io.Reader, stdout io.Writer, 
 		return t.unreachable("the session was interrupted, timed out or sent too much output")
 	}
 	return nil
+}
+
+var errNoSession = errors.New("the host did not open a session")
+
+// runSession closes the session when ctx ends.
+func runSession(ctx context.Context, client *ssh.Client, command string, stdin io.Reader, stdout, stderr io.Writer) error {
+	session, err := client.NewSession()
+	if err != nil {
+		return errNoSession
+	}
+	defer session.Close()
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	defer context.AfterFunc(ctx, func() { _ = session.Close() })()
+	session.Stdin, session.Stdout, session.Stderr = stdin, stdout, stderr
+	return session.Run(command)
 }

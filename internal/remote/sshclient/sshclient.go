@@ -113,22 +113,6 @@ func (t *Target) Connect(ctx context.Context) (*Connection, *refusal.Error) {
 	return t.connect(ctx, maxReceivedByUser)
 }
 
-// Attach is like [Target.Connect], for a connection to the control socket of an ssh that has already verified the host and logged in.
-func (t *Target) Attach(ctx context.Context, socket net.Conn) (*Connection, *refusal.Error) {
-	ctx, cancel := context.WithCancel(ctx)
-	deadline := time.AfterFunc(loginTimeout, cancel)
-	defer deadline.Stop()
-	context.AfterFunc(ctx, func() { _ = socket.Close() })
-	limited := &limitedConn{Conn: socket}
-	limited.remaining.Store(maxReceivedByUser)
-	connection, channels, requests, err := ssh.NewControlClientConn(limited)
-	if err != nil {
-		cancel()
-		return nil, t.unreachable("the connection of ssh has ended")
-	}
-	return &Connection{target: t, client: ssh.NewClient(connection, channels, requests), conn: limited, cancel: cancel}, nil
-}
-
 func (t *Target) connect(ctx context.Context, limit int64) (*Connection, *refusal.Error) {
 	ctx, cancel := context.WithCancel(ctx)
 	deadline := time.AfterFunc(loginTimeout, cancel)
@@ -149,7 +133,10 @@ func (t *Target) connect(ctx context.Context, limit int64) (*Connection, *refusa
 		cancel()
 		return nil, refused
 	}
-	return &Connection{target: t, client: client, conn: limited, cancel: cancel}, nil
+	run := func(command string, stdin io.Reader, stdout, stderr io.Writer) error {
+		return runSession(ctx, client, command, stdin, stdout, stderr)
+	}
+	return &Connection{target: t, run: run, remaining: &limited.remaining, cancel: cancel}, nil
 }
 
 func (t *Target) login(conn net.Conn) (*ssh.Client, *refusal.Error) {

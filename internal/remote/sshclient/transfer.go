@@ -94,7 +94,7 @@ func (d *download) Write(p []byte) (int, error) {
 	}
 	d.deadline.Reset(scriptTimeout)
 	// The file does not count toward the connection's limit. The factor allows for the protocol's overhead.
-	d.connection.conn.remaining.Add(2 * int64(len(content)))
+	d.connection.remaining.Add(2 * int64(len(content)))
 	if _, d.err = d.to.Write(content); d.err != nil {
 		d.connection.Close()
 		return 0, d.err

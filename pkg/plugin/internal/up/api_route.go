@@ -141,7 +141,10 @@ func (a *apiRoute) record(h *host, err error) (hasFailed bool) {
 
 // logIn makes sure that a gateway is connected. Unlike a request to the API, it has time for a prompt.
 func (a *apiRoute) logIn(ctx context.Context) error {
-	return a.withGateway(func(h *host) error { return h.userLogin.client.LogIn(ctx, h.sshSettings()) })
+	return a.withGateway(func(h *host) error {
+		_, err := h.userLogin.client.Connect(ctx, h.sshSettings())
+		return err
+	})
 }
 
 func (a *apiRoute) forward(ctx context.Context, address string) (conn net.Conn, err error) {

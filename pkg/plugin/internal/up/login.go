@@ -158,18 +158,14 @@ func (h *host) loginWithSSH(ctx context.Context) (*sshclient.Connection, error) 
 	if err != nil {
 		return nil, err
 	}
-	socket, err := h.userLogin.client.Connect(ctx, h.sshSettings())
+	client, err := h.userLogin.client.Connect(ctx, h.sshSettings())
 	if failed, isLogin := errors.AsType[*openssh.Error](err); isLogin {
 		return nil, &loginError{reason: failed.Reason, message: failed.Message, needsUser: failed.NeedsUser}
 	}
 	if err != nil {
 		return nil, err
 	}
-	connection, refused := target.Attach(ctx, socket)
-	if refused != nil {
-		return nil, &loginError{reason: refused.Reason, message: refused.Message}
-	}
-	return connection, nil
+	return target.Attach(ctx, client), nil
 }
 
 // login logs in without ssh. keys names the signers in messages.
