@@ -24,6 +24,9 @@ type Error struct {
 func (e *Error) Error() string { return e.Message }
 
 var (
+	// refusedByHost matches only the last line. A banner can have any words, and a jump host's refusal is followed by more lines.
+	refusedByHost = regexp.MustCompile(`Permission denied \(.*\s*$`)
+
 	networkFailure = regexp.MustCompile(`(?i)connect to host|could not resolve|open failed|timed out|connection reset|stdio forwarding failed`)
 	closedEarly    = regexp.MustCompile(`exchange_identification|Connection closed by UNKNOWN`)
 
@@ -47,6 +50,7 @@ func (l Login) explain(printed string, timedOut, hasPrompted bool) *Error {
 	switch {
 	case timedOut:
 		return &Error{infrav1.UnreachableReason, fmt.Sprintf("ssh did not log in within %s%s. %s", batchTimeout, said, advice), true}
+	case refusedByHost.MatchString(printed):
 	case networkFailure.MatchString(printed), closedEarly.MatchString(printed) && !l.UsesJump:
 		return &Error{infrav1.UnreachableReason, fmt.Sprintf("Failed to connect%s. Check that the host is running, and that this command logs in: %s", said, command), false}
 	case closedEarly.MatchString(printed):
