@@ -145,6 +145,7 @@ func (s *session) namedServers() []*host {
 
 // hostsOf returns the hosts of a backup, the servers first.
 func (s *session) hostsOf(b *blueprint) ([]*host, error) {
+	s.addServersToRoute(b) // A recovery can select a backup other than the newest.
 	var servers, workers []*host
 	for _, object := range b.hosts {
 		h, err := s.hostOf(b, object)
