@@ -60,6 +60,7 @@ nav:
   - Bootstrap: bootstrap.md
   - High availability: high-availability.md
   - Self-management: self-management.md
+  - Logins for up: up-logins.md
   - Networks for up: up-networks.md
   - Up without internet access: up-offline.md
   - Self-managed providers: self-managed-providers.md
