@@ -14,7 +14,6 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
-	"syscall"
 	"testing"
 	"time"
 
@@ -140,6 +139,7 @@ func (s *site) write(name, content string) {
 func (s *site) addHost(n int, hostKey sshserver.Key) {
 	h := taskhost.NewUnused(s.t)
 	h.Mounts = []string{"--unshare-net", "--cap-add", "CAP_SYS_ADMIN", "--setenv", "HOME", "/var/home"}
+	h.Mounts = append(h.Mounts, "--setenv", "SSH_CONNECTION", fmt.Sprintf("192.0.2.1 50000 192.0.2.1%d 22", n))
 	// The sandbox cannot run systemd-run, and its jobs end with their session, which must therefore wait for them.
 	h.Remove("/run/systemd")
 	for name, script := range map[string]string{
@@ -159,15 +159,16 @@ func (s *site) addHost(n int, hostKey sshserver.Key) {
 	h.Write(authorizedKeys, s.userKey.Line)
 	var sessions sync.RWMutex
 	s.t.Cleanup(sessions.Lock)
-	authorized := func(key ssh.PublicKey) bool {
+	authorized := func(_ string, key ssh.PublicKey) bool {
 		content, _ := os.ReadFile(h.Path(authorizedKeys))
 		return bytes.Contains(content, bytes.TrimSpace(ssh.MarshalAuthorizedKey(key)))
 	}
-	server := sshserver.StartWith(s.t, authorized, func(command string, stdin io.Reader, stdout io.Writer) error {
+	handle := func(command string, stdin io.Reader, stdout io.Writer) error {
 		sessions.RLock()
 		defer sessions.RUnlock()
 		return h.Exec(context.Background(), []string{"sh", "-c", withNetwork + command}, stdin, stdout, io.Discard)
-	}, hostKey)
+	}
+	server := sshserver.Config{Authorized: authorized, Handle: handle, HostKeys: []ssh.Signer{hostKey}, Forward: s.dial}.Start(s.t)
 	s.routes.Store(fmt.Sprintf("192.0.2.1%d:22", n), server.Address)
 	s.hosts = append(s.hosts, h)
 }
@@ -175,15 +176,7 @@ func (s *site) addHost(n int, hostKey sshserver.Key) {
 func (s *site) systems() systems {
 	return systems{
 		directory: s.directory, home: s.directory, build: s.path("build"), cache: s.cache,
-		dial: func(_ context.Context, _, address string) (net.Conn, error) {
-			if local, found := s.routes.Load(address); found {
-				return net.Dial("tcp", local.(string))
-			}
-			if host, _, _ := net.SplitHostPort(address); s.isReachable(host) {
-				return nil, syscall.ECONNREFUSED
-			}
-			return nil, syscall.EHOSTUNREACH
-		},
+		dial: func(_ context.Context, _, address string) (net.Conn, error) { return s.dial(address) },
 		connect: func(access target.Access) (*target.Management, error) {
 			access.Kubeconfig = s.path("admin.conf")
 			access.Server, access.ServerName = "", ""

@@ -3,8 +3,10 @@ package up
 import (
 	"fmt"
 	"io"
+	"net"
 	"os"
 	"strings"
+	"syscall"
 
 	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/require"
@@ -14,6 +16,17 @@ import (
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 )
+
+// dial connects to an address in the site's network.
+func (s *site) dial(address string) (net.Conn, error) {
+	if local, found := s.routes.Load(address); found {
+		return net.Dial("tcp", local.(string))
+	}
+	if host, _, _ := net.SplitHostPort(address); s.isReachable(host) {
+		return nil, syscall.ECONNREFUSED
+	}
+	return nil, syscall.EHOSTUNREACH
+}
 
 // disconnect makes a host unreachable until the returned function is called.
 func (s *site) disconnect(n int) (reconnect func()) {
