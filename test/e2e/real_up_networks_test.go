@@ -149,7 +149,7 @@ spec:
           for other in 11 12; do [ $other = $own ] || ip route replace 10.42.$other.0/24 via 192.0.2.$other; done
           mkdir -p /host/opt/cni/bin /host/etc/cni/net.d
           for plugin in bridge host-local loopback; do ln -sf /var/lib/rancher/k3s/data/cni/$plugin /host/opt/cni/bin/; done
-          echo '{"cniVersion": "1.0.0", "name": "own", "type": "bridge", "isDefaultGateway": true,
+          echo '{"cniVersion": "1.0.0", "name": "own", "type": "bridge", "isDefaultGateway": true, "ipMasq": true,
             "ipam": {"type": "host-local", "subnet": "10.42.'$own'.0/24"}}' >/host/etc/cni/net.d/10-own.conf
           exec sleep inf
 `

@@ -97,7 +97,7 @@ func (r *run) checkNetwork(ctx context.Context) error {
 		verdicts = append(verdicts, found...)
 	}
 	if err := r.announce(verdicts); err != nil {
-		return fmt.Errorf("nothing was changed, because the network is not ready for the cluster:\n%w", err)
+		return fmt.Errorf("nothing was changed, because the checks of the network and the endpoint have failed:\n%w", err)
 	}
 	return nil
 }
