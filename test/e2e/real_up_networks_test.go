@@ -47,7 +47,9 @@ func (c *upCluster) hideBehindGateway(hosts int) {
 	}
 	c.runOn("gateway", "iptables -I FORWARD -i eth0 -p tcp --syn -j DROP")
 	knownHosts := c.runOn("gateway", fmt.Sprintf("ssh-keyscan -t ed25519 192.0.2.2 $(seq -f 10.9.0.1%%g %d) 2>/dev/null", hosts))
-	c.run(saveAs(".ssh/config", config) + saveAs(".ssh/known_hosts", knownHosts+"\n"))
+	c.run(saveAs(".ssh/config", config) + saveAs(".ssh/known_hosts", knownHosts+"\n") +
+		// ssh ignores the variable HOME.
+		`printf 'Host *\nUserKnownHostsFile %s\n' "$PWD/.ssh/known_hosts" >>.ssh/config`)
 }
 
 // startLoadBalancer runs the manual's HAProxy on the gateway, and a DNS server with its name for the hosts and their Pods.
@@ -103,7 +105,7 @@ func (s *dockerSuite) testUpBehindJumpHostAndFirewalls(t *testing.T) {
 
 		advice := regexp.MustCompile(`keep this command running: (.*)\nNext, run: (.*)`).FindStringSubmatch(output)
 		require.NotNil(c.t, advice, output)
-		assert.Contains(c.t, c.run(advice[1]+" </dev/null >tunnel.log 2>&1 &\ntrap \"kill $!\" EXIT\n"+
+		assert.Contains(c.t, c.run(strings.Replace(advice[1], "ssh ", "ssh -F .ssh/config ", 1)+" </dev/null >tunnel.log 2>&1 &\ntrap \"kill $!\" EXIT\n"+
 			"until "+advice[2]+"; do kill -0 $! || { cat tunnel.log; exit 1; }; sleep 0.5; done"), "control-plane")
 	})
 	c.scenario(t, "a later worker", func() {
