@@ -6,8 +6,6 @@ import (
 	"encoding/json"
 	"errors"
 	"net"
-	"net/http"
-	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -20,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/capk3s/capk3s/internal/existinghosts/hostscript"
+	"github.com/capk3s/capk3s/internal/remote/tunnel"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/up/stall"
@@ -251,9 +250,8 @@ func (x *examiner) readAwaited(ctx context.Context, e *stall.Evidence) []*host {
 func (x *examiner) examineRoute(ctx context.Context, e *stall.Evidence, failure error) *host {
 	route := &stall.Route{Error: failure.Error(), Advice: x.advise(failure), Unconnected: isUnconnected(failure)}
 	e.Route = route
-	if proxy, _ := http.ProxyFromEnvironment(&http.Request{URL: &url.URL{Scheme: "https", Host: e.Endpoint}}); proxy != nil {
-		route.Proxied = !isUnauthenticated(failure)
-	}
+	isForwarded := slices.ContainsFunc(x.servers, (*host).isBehindJump)
+	route.Proxied = tunnel.ProxyFor(e.Endpoint) != nil && !isForwarded && !isUnauthenticated(failure)
 	for _, h := range x.servers {
 		if hasFailedLogin(*e, h) {
 			continue

@@ -112,7 +112,7 @@ func TestJudge_ExplainsWhyThisComputerCannotUseTheAPI(t *testing.T) {
 		"dropped":           {func(r *Route) { r.ToEndpoint, r.ToServer = Dropped, Dropped }, verdict{"time out", true}},
 		"only the endpoint": {func(r *Route) { r.ToServer = Connected }, verdict{"Check its route", false}},
 		"unresolved name":   {func(r *Route) { r.ToEndpoint = Unknown }, verdict{"request fails: failed", false}},
-		"proxy":             {func(r *Route) { r.Proxied = true }, verdict{"NO_PROXY", false}},
+		"proxy":             {func(r *Route) { r.Proxied = true }, verdict{"HTTPS_PROXY", false}},
 		"expired":           {func(r *Route) { r.Unconnected, r.Advice = false, "Move it" }, verdict{"Move it", false}},
 		"no endpoint":       {func(r *Route) { r.ServesEndpoint = false }, verdict{"nothing serves the endpoint 192.0.2.10:6443: . Check that the load balancer", false}},
 		"not ready":         {func(r *Route) { r.ServerReady = false }, verdict{"K3s is not ready on pi1", false}},

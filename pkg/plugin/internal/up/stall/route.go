@@ -20,8 +20,8 @@ func judgeRoute(e Evidence) Finding {
 		f.State = fmt.Sprintf("The API works on %s, but nothing serves the endpoint %s", route.Server, e.Endpoint)
 		f.Remedy = endpointRemedy(e)
 	case route.Proxied:
-		f.State, f.Quote = works+", but this computer has a proxy, and its request fails", route.Error
-		f.Remedy = "If the proxy cannot reach the endpoint, add that host to NO_PROXY. Also check the firewalls"
+		f.State, f.Quote = works+", but this computer reaches it neither directly nor through its proxy", route.Error
+		f.Remedy = "Check the firewalls and the route, and whether the proxy in HTTPS_PROXY may connect to that port"
 	case route.Unconnected && (route.ToEndpoint == Rejected || route.ToEndpoint == Dropped):
 		f.State = works + ", but a firewall or a route blocks this computer"
 		f.Quote = map[Connection]string{Rejected: "its connections are rejected", Dropped: "its connections time out"}[route.ToEndpoint]
