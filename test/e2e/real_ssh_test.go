@@ -68,15 +68,14 @@ systemd-run --working-directory=/var/lib/kubelet/plugins/busy sleep infinity`)
 	c.scenario(t, "a port in use", c.workerScenario(scale, c.testPortInUse))
 	c.scenario(t, "causes of a failed login", c.testLoginFailures)
 	c.scenario(t, "a K3s that replaced the Machine's", c.workerScenario(scale, c.testReplacedK3s))
-	c.scenario(t, "a host that returns", func() {
+	c.scenario(t, "a host that returns", c.workerScenario(scale, func(scale func(int)) {
 		scale(1)
 		c.runOn("host-2", "systemctl stop ssh")
 		c.scale(1, 0)
 		assert.Contains(c.t, c.awaitHost(2, infrav1.UnreachableReason), "Until it is cleaned")
 		c.runOn("host-2", "systemctl start ssh")
 		scale(0)
-		c.requirePristine("host-2")
-	})
+	}))
 	c.scenario(t, "power cut during the bootstrap", func() {
 		c.scale(1, 1)
 		c.runOn("host-2", "until [ -e /var/lib/cluster-api-k3s/written ]; do sleep 0.1; done")
