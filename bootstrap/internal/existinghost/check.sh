@@ -75,27 +75,30 @@ require_executable_data() {
 	[ $status != 126 ] || fail "the file system of $data is mounted with noexec, but K3s runs programs from there. Remove that option, or set agentConfig.dataDir"
 }
 
-data_file_system() {
-	df -PT "$(nearest_directory "$data")" 2>/dev/null | awk 'END { print $2 }'
+# file_system_of DIRECTORY prints its type.
+file_system_of() {
+	df -PT "$(nearest_directory "$1")" 2>/dev/null | awk 'END { print $2 }'
 }
 
-# require_overlay mounts an overlay as containerd does, unless the file system is known to support it.
+# require_overlay mounts an overlay as containerd does, unless the file system is known to support it. Users of ZFS mount a
+# different file system at containerd's root.
 require_overlay() {
-	type=$(data_file_system)
+	root=$data/agent/containerd
+	type=$(file_system_of "$root")
 	case $type in
 	'' | ext[34] | xfs | btrfs | f2fs) return 0 ;;
 	esac
 	unshare -m true 2>/dev/null || return 0
-	probe=$(mktemp -d "$(nearest_directory "$data").capk3s-XXXXXX")
+	probe=$(mktemp -d "$(nearest_directory "$root").capk3s-XXXXXX")
 	status=0
 	(cd "$probe" && mkdir lower upper work merged && unshare -m mount -t overlay -o lowerdir=lower,upperdir=upper,workdir=work overlay merged) >/dev/null 2>&1 || status=$?
 	rm -rf "$probe"
-	[ $status = 0 ] || fail "the file system of $data ($type) cannot hold containerd's overlay mounts. Set agentConfig.dataDir to a directory on ext4 or XFS," \
+	[ $status = 0 ] || fail "the file system of $root ($type) cannot hold containerd's overlay mounts. Set agentConfig.dataDir to a directory on ext4 or XFS," \
 		"or set snapshotter to native in agentConfig.extraConfig"
 }
 
 warn_about_volatile_data() {
-	case $(data_file_system) in
+	case $(file_system_of "$data") in
 	tmpfs | ramfs) warn "$data is in memory, so a reboot erases it. Set agentConfig.dataDir to a directory on a disk" ;;
 	esac
 }

@@ -15,6 +15,13 @@ func listen(port string) string {
 	return "busybox nc -l -p " + port + " -e true >/dev/null 2>&1 & until busybox netstat -ltn | grep -q :" + port + "; do :; done"
 }
 
+func onOverlay(h host, m *bootdata.Machine) {
+	h.useRealNetwork()
+	h.Write("/test/type", "overlay")
+	m.PreCommands = []string{"cd /tmp; mkdir -p a b c /var/disk; mount -t overlay -o lowerdir=a,upperdir=b,workdir=c,userxattr disk /var/disk"}
+	m.Config["data-dir"] = "/var/disk/k3s"
+}
+
 // withoutModule gives a host a modular kernel that lacks one module. The message is that of kmod 30.
 func withoutModule(name string) func(host, *bootdata.Machine) {
 	return func(h host, _ *bootdata.Machine) {
@@ -73,15 +80,10 @@ func TestRender_NamesWhyAHostIsUnfitUnlessTheSpecAllowsIt(t *testing.T) {
 			},
 			"is mounted with noexec", setting("data-dir", dataDir),
 		},
-		"a data directory on an overlay": {
-			func(h host, m *bootdata.Machine) {
-				h.useRealNetwork()
-				h.Write("/test/type", "overlay")
-				m.PreCommands = []string{"cd /tmp; mkdir -p a b c /var/disk; mount -t overlay -o lowerdir=a,upperdir=b,workdir=c,userxattr disk /var/disk"}
-				m.Config["data-dir"] = "/var/disk/k3s"
-			},
-			"(overlay) cannot hold containerd's overlay mounts", setting("snapshotter", "native"),
-		},
+		"a data directory on an overlay": {onOverlay, "(overlay) cannot hold containerd's overlay mounts", setting("snapshotter", "native")},
+		"an overlay with a volume for containerd": {onOverlay, "cannot hold", func(_ host, m *bootdata.Machine) {
+			m.PreCommands = append(m.PreCommands, "mkdir -p /var/disk/k3s/agent/containerd; mount -t tmpfs volume /var/disk/k3s/agent/containerd")
+		}},
 		"a missing module": {withoutModule("vxlan"), "lacks the modules vxlan,", setting("flannel-backend", "host-gw")},
 		"a missing module of a container": {
 			withoutModule("xt_conntrack"), "lacks the modules xt_conntrack,", func(h host, _ *bootdata.Machine) { h.Tool("systemd-detect-virt", "exit 0") },
