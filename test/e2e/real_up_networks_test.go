@@ -81,7 +81,8 @@ func (s *dockerSuite) testUpBehindJumpHostAndFirewalls(t *testing.T) {
 		for endpoint, cause := range map[string]string{
 			"192.0.2.2": "is in use", "198.51.100.10": "is outside its subnets", "192.0.2.12": "is the address of host pi2", "api.lab.example": "cannot resolve",
 		} {
-			assert.Contains(c.t, c.run("! "+hosts+" --endpoint "+endpoint), cause)
+			c.writeManifest(hosts+" --endpoint "+endpoint, "", "")
+			assert.Contains(c.t, c.run("! "+hosts+" -f lab.yaml"), cause)
 		}
 	})
 	c.scenario(t, "firewalls", func() {

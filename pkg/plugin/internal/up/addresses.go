@@ -34,6 +34,8 @@ func (r *run) chooseAddresses(ctx context.Context, nodes []*node) (verdicts []ve
 			reported, err := n.survey(ctx, "route_to", anchor.String())
 			*c = choice{parseRoute(reported.value("route")).source, "to reach " + owner.name + " at " + anchor.String()}
 			return err
+		default:
+			*c = choice{n.automaticAddress(families[0]), "which K3s takes by default"}
 		}
 		return nil
 	})
@@ -73,8 +75,8 @@ func (b *blueprint) families() (families []family) {
 	return slices.Compact(families)
 }
 
-// findAnchor prefers a node that runs K3s, and then a server with settings. Otherwise the first server decides. The servers come first
-// in nodes. The address is invalid if that server has none.
+// findAnchor prefers a node that runs K3s, and then a server with settings. Otherwise the first server of a new cluster decides. The
+// servers come first in nodes. The address is invalid if it is unknown.
 func findAnchor(nodes []*node, f family) (_ *node, _ netip.Addr, reason string) {
 	for _, isFixed := range []func(*node) bool{
 		func(n *node) bool { return n.report.Claim != "" },
@@ -85,6 +87,9 @@ func findAnchor(nodes []*node, f family) (_ *node, _ netip.Addr, reason string) 
 				return n, address, "as before"
 			}
 		}
+	}
+	if slices.ContainsFunc(nodes, func(n *node) bool { return !n.isNew }) {
+		return nil, netip.Addr{}, ""
 	}
 	first := nodes[0]
 	named, automatic := first.sshAddress().Addr(), first.automaticAddress(f)
@@ -119,7 +124,8 @@ func (n *node) currentAddress(f family) netip.Addr {
 		return netip.Addr{}
 	case configured != "":
 		return address
-	case n.network.nodeIP.IsValid():
+	case n.network.interfaceOf(n.network.nodeIP) != "":
+		// The host of a recovery may still have the setting of a previous address.
 		return n.network.nodeIP
 	case flannelInterface != "":
 		return n.network.firstOn(flannelInterface, f)

@@ -26,6 +26,9 @@ type endpointFacts struct {
 	// route leads from that server to the endpoint. isAnswered is true if a device on its link has the address.
 	route      route
 	isAnswered bool
+
+	// hasListener is true if a host has the address, and a program other than K3s already listens on the endpoint's port there.
+	hasListener bool
 }
 
 // checkNoServerResponds returns an error if the endpoint belongs to a running cluster.
@@ -44,6 +47,13 @@ func (r *run) examineEndpoint(ctx context.Context, nodes []*node) ([]verdict, er
 	if owner != nil && owner.server {
 		r.endpointOwner = owner.name
 	}
+	if owner != nil && !f.hasListenPort() && f.route.destination.IsValid() {
+		p := &probe{from: first, target: netip.AddrPortFrom(f.route.destination, uint16(f.endpoint.Port))}
+		if err := first.runProbes(ctx, []*probe{p}); err != nil {
+			return nil, fmt.Errorf("host %s: %w", first.name, err)
+		}
+		f.hasListener = p.state == portOpen
+	}
 	if owner == nil && f.route.isOnLink() {
 		reported, err := first.survey(ctx, "look_for_device", f.route.destination.String())
 		if err != nil {
@@ -61,7 +71,9 @@ func (f endpointFacts) owner() *node {
 		address = f.route.destination
 	}
 	for _, n := range f.nodes {
-		if address.IsValid() && (n.sshAddress().Addr() == address || n.network.interfaceOf(address) != "") {
+		hasAddress := address.IsValid() && (n.sshAddress().Addr() == address || n.network.interfaceOf(address) != "")
+		// Debian maps a host's own name to a loopback address.
+		if hasAddress || n.toEndpoint().destination.IsLoopback() {
 			return n
 		}
 	}
@@ -109,6 +121,8 @@ func (f endpointFacts) judgeOwnAddress(owner *node, hasKubeVIP bool) []verdict {
 	case hasOtherServer && hasKubeVIP:
 		return []verdict{refuse("", "the endpoint %s is the address of host %s, which would not be the only server. Use an unused address for the virtual IP, "+
 			"or that of a load balancer. To depend on that host nevertheless, set VIRTUAL_IP=false", f.endpoint.Host, owner.name)}
+	case f.hasListener:
+		return nil
 	case !owner.server:
 		// A load balancer may run on a worker.
 		return []verdict{doubt("", "the endpoint %s is the address of the worker %s. The cluster works only if a load balancer runs there", f.endpoint.Host, owner.name)}

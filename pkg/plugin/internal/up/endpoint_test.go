@@ -158,6 +158,7 @@ func TestUp_StartsOverWithADifferentEndpointAfterDown(t *testing.T) {
 		output, err := s.down("y\n")
 		require.NoError(t, err, output)
 	}
+	assert.Contains(t, s.refuse("--servers pi1 --backup "+first), "was removed, and cannot be resumed")
 
 	assert.Contains(t, s.up(s.editManifest("192.0.2.10", "192.0.2.20")+"--servers pi1"), "Starting over")
 	assert.Equal(t, "192.0.2.20", s.newestBackup().cluster.Spec.ControlPlaneEndpoint.Host)
@@ -186,4 +187,25 @@ func TestParseEndpoint_AcceptsAddressesAndNamesWithAnOptionalPort(t *testing.T) 
 		_, err := parseEndpoint(text)
 		assert.Error(t, err, text)
 	}
+}
+
+// Debian and Ubuntu list a host's own name in /etc/hosts with 127.0.1.1. DNS has the real address.
+func TestUp_AcceptsTheNameOfTheOnlyServerAsTheEndpoint(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 1)
+	s.useLAN("")
+	s.hosts[0].Tool("getent", `if [ "$1" = -s ]; then echo '192.0.2.11 STREAM pi1.lab.example'; else echo '127.0.1.1 STREAM pi1.lab.example'; fi`)
+	_, err := s.upUntil("--dry-run --endpoint pi1.lab.example --servers pi1", "")
+	assert.NoError(t, err)
+}
+
+// keepalived holds the address on pi1, and HAProxy listens on 8443 of each server.
+func TestUp_AcceptsALoadBalancerOnTheServers(t *testing.T) {
+	t.Setenv(virtualIPVariable, "false")
+	s := newSite(t, 3)
+	s.useLAN("outside ip address add 192.0.2.10/24 dev eth0; outside busybox httpd -p 8443")
+	s.useNetwork(1, "link eth0 "+s.prefixes("192.0.2.1%d/24", 1)+" 192.0.2.1/24; ip route add default via 192.0.2.1\n"+
+		"ip address add 192.0.2.10/32 dev eth0; busybox httpd -p 8443")
+	_, err := s.upUntil("--dry-run --endpoint 192.0.2.10:8443 --servers pi1,pi2,pi3", "")
+	assert.NoError(t, err)
 }

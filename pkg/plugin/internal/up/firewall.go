@@ -31,21 +31,26 @@ func (f firewallRules) remedyFor(n *node) string {
 		}
 	}
 	forEachSource := "for source in " + output.ShellWords(sources...) + "; do %s; done"
+	// The user has already decided who may reach the API of a running server.
+	opensAPI, admitted := n.server && n.isNew, "the cluster"
+	if opensAPI {
+		admitted += ", and everyone to the API"
+	}
 	var commands string
 	switch n.network.firewall {
 	case "firewalld":
 		commands = fmt.Sprintf(forEachSource, "sudo firewall-cmd --permanent --zone=trusted --add-source=$source")
-		if n.server {
+		if opensAPI {
 			commands += "; sudo firewall-cmd --permanent --add-port=" + f.apiPort + "/tcp"
 		}
 		commands += "; sudo firewall-cmd --reload"
 	case "ufw":
 		commands = fmt.Sprintf(forEachSource, "sudo ufw allow from $source")
-		if n.server {
+		if opensAPI {
 			commands += "; sudo ufw allow " + f.apiPort + "/tcp"
 		}
 	default:
 		return "Check the routes, the host's own rules (sudo iptables -S, sudo nft list ruleset), and your cloud's firewall or security group. For the ports, see " + requirements
 	}
-	return fmt.Sprintf("%s is active. Your cloud may have a firewall too. To admit the cluster, run on that host: %s", n.network.firewall, commands)
+	return fmt.Sprintf("%s is active. Your cloud may have a firewall too. To admit %s, run on that host: %s", n.network.firewall, admitted, commands)
 }

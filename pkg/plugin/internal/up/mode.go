@@ -143,6 +143,8 @@ func (r *run) use(b *blueprint) (err error) {
 	recovers := r.mode == recovery || r.mode == resumedRecovery
 	endpoint := k3s.EndpointOf(b.cluster)
 	switch hasOtherEndpoint := r.endpoint != "" && !namesEndpoint(r.endpoint, endpoint); {
+	case r.mode == resumedCreation && b.wasRemoved():
+		return fmt.Errorf("the creation in %s was removed, and cannot be resumed. To start over, use --servers without --backup", b.file)
 	case hasOtherEndpoint && r.mode == resumedCreation:
 		return fmt.Errorf("the unfinished creation in %s has the endpoint %s. To continue it, remove --endpoint. To erase it and start over, run "+
 			"clusterctl k3s down %s, and then this command", b.file, endpoint.Host, r.name)

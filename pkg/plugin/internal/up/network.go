@@ -33,6 +33,9 @@ type node struct {
 
 	// address is the one on which K3s will listen for the other hosts. It is invalid if that is unknown.
 	address netip.Addr
+
+	// advertised is the address at which workers reach a server, if the settings name one. It may be an expression.
+	advertised string
 }
 
 // sshAddress is invalid for a name, which only a backup of a different management cluster has.
@@ -155,13 +158,18 @@ func (r *run) surveyNode(ctx context.Context, h *host) (*node, error) {
 	spec := b.specOf(h)
 	n := &node{host: h, network: parseNetwork(reported), config: b.configOf(h), mayBePrepared: mayPrepareHost(spec), isNew: r.isNew(h)}
 	// A server of the cluster may have the virtual IP at this moment.
-	if h.report.Claim != "" && len(n.network.addresses) > 1 && n.sshAddress().Addr().String() != endpoint {
+	if reported.has("virtual-ip") {
 		n.network.addresses = slices.DeleteFunc(n.network.addresses, func(own interfaceAddress) bool { return own.address.String() == endpoint })
 	}
 	isSet := func(name string) bool { return n.config.Effective(name) != "" || k3s.MaySetElsewhere(spec, name) }
 	n.usesVPN = isSet("vpn-auth") || isSet("vpn-auth-file")
 	n.maySetAddress = isSet("node-ip") || isSet("flannel-iface")
 	listed := named(b.hosts, h.name)
+	external := n.config.Effective("node-external-ip")
+	if listed != nil && len(listed.Spec.NodeExternalIPs) > 0 {
+		external = listed.Spec.NodeExternalIPs[0]
+	}
+	n.advertised, _, _ = strings.Cut(cmp.Or(n.config.Effective("advertise-address"), external), ",")
 	isRecorded := r.mode != creation && r.mode != recovery && listed != nil && listed.Spec.Address == h.spec.Address
 	hasOwnSettings := len(h.spec.NodeIPs) > 0 || h.spec.FlannelIface != "" || n.maySetAddress || n.usesVPN
 	n.keepsSettings = !n.isNew || isRecorded || hasOwnSettings

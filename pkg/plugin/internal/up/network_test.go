@@ -4,7 +4,6 @@ import (
 	"context"
 	"net"
 	"net/netip"
-	"os"
 	"strings"
 	"syscall"
 	"testing"
@@ -100,82 +99,33 @@ func TestPortPlan_IsLinearInTheWorkers(t *testing.T) {
 	assert.Equal(t, 3*4*200, count(200)-count(0))
 }
 
-// usePrivateNetwork gives each host a public address, and a private one that it reaches through a gateway.
-func (s *site) usePrivateNetwork() {
-	for n := 1; n <= len(s.hosts); n++ {
-		s.useNetwork(n, "link eth0 "+s.prefixes("192.0.2.1%d/24", n)+" 192.0.2.1/24; ip route add default via 192.0.2.1\n"+
-			"link enp7s0 "+s.prefixes("10.0.0.%d/32", n)+" 10.0.1.1/16; ip route add 10.0.0.0/16 via 10.0.1.1 dev enp7s0 onlink")
-		s.alias(n, strings.Fields(s.prefixes("10.0.0.%d", n))[0])
-	}
-}
-
-func TestUp_UsesThePrivateNetworkByWhichTheFirstServerIsNamed(t *testing.T) {
+// The server is behind 1:1 NAT, and advertises its external address. The worker is in a different network.
+func TestUp_ProbesAServerAtItsExternalAddressFromAWorker(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, 2)
-	s.usePrivateNetwork()
-	output := s.up("--dry-run --servers pi1=10.0.0.1 --workers pi2")
-	assert.Contains(t, output, "pi1: K3s will use 10.0.0.1 on enp7s0, which is in the endpoint's subnet")
-	assert.Contains(t, output, "pi2: K3s will use 10.0.0.2 on enp7s0, to reach pi1 at 10.0.0.1")
-	assert.Contains(t, output, "  flannelIface: enp7s0\n  nodeIPs:\n  - 10.0.0.2\n")
-
-	output = s.up("--dry-run --endpoint 192.0.2.10 --servers pi1=10.0.0.1 --workers pi2")
-	assert.Contains(t, output, "pi1: K3s will use 10.0.0.1 on enp7s0, because you have named the host by this private address")
-	assert.Equal(t, 2, strings.Count(output, "flannelIface: enp7s0"))
-
-	output = s.up("--dry-run --endpoint 192.0.2.10 --servers pi1 --workers pi2=10.0.0.2")
-	assert.Contains(t, output, "pi2: K3s will use 192.0.2.12 on eth0")
-	assert.NotContains(t, output, "nodeIPs")
-
-	// The user's own choice for the server stays, and the worker follows it.
-	manifest := strings.Replace(output[strings.Index(output, "---"):], "  address: 192.0.2.11:22\n", "  address: 192.0.2.11:22\n  nodeIPs: [10.0.0.1]\n", 1)
-	s.write("own.yaml", manifest)
-	output = s.up("--dry-run -f ./own.yaml --servers pi1 --workers pi2=10.0.0.2")
-	assert.Contains(t, output, "pi1: K3s will use 10.0.0.1 on enp7s0, as already configured")
-	assert.Equal(t, 1, strings.Count(output, "flannelIface: enp7s0"))
+	s.useNetwork(1, "link eth0 172.31.0.5/24 172.31.0.1/24 192.0.2.11/32 192.0.2.12/32; ip route add default via 172.31.0.1")
+	s.useNetwork(2, "link eth0 192.0.2.12/24 192.0.2.1/24 192.0.2.11/24; ip route add default via 192.0.2.1")
+	const address = "  address: 192.0.2.11:22\n"
+	output := s.up("--dry-run --servers pi1")
+	manifest := strings.NewReplacer(
+		address, address+"  nodeExternalIPs: [192.0.2.11]\n",
+		"    serverConfig:\n", "    serverConfig:\n      flannelBackend: wireguard-native\n      flannelExternalIP: true\n",
+		"      disableCloudController: true\n", "",
+	).Replace(output[strings.Index(output, "---"):])
+	s.write("hybrid.yaml", manifest)
+	_, err := s.upUntil("--dry-run -f ./hybrid.yaml --servers pi1 --workers pi2", "")
+	assert.NoError(t, err)
 }
 
-func TestUp_LetsALaterHostFollowTheCluster(t *testing.T) {
+// The administrator has limited the API to known addresses, and only the new worker is missing among them.
+func TestUp_DoesNotAdviseOpeningTheAPIOfARunningServer(t *testing.T) {
 	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 2)
-	s.usePrivateNetwork()
-	s.up("-f ./lab.yaml --servers pi1=10.0.0.1")
-	assert.Contains(t, s.hosts[0].Read("/etc/rancher/k3s/config.yaml.d/zz-host.yaml"), "node-ip: \"10.0.0.1\"\nflannel-iface: \"enp7s0\"\n")
-
-	s.up("--workers pi2")
-	added := &infrav1.KThreesSSHHost{}
-	require.NoError(t, env.Client.Get(t.Context(), s.key("pi2"), added))
-	assert.Equal(t, []string{"10.0.0.2"}, added.Spec.NodeIPs)
-	assert.Equal(t, "enp7s0", added.Spec.FlannelIface)
-}
-
-func TestUp_RefusesAHostWithoutTheClustersAddressFamilyOrADefaultRoute(t *testing.T) {
-	s := newSite(t, 1)
-	s.useNetwork(1, "link eth0 192.0.2.11/24")
-	assert.Contains(t, s.refuse("--servers pi1"), "host pi1: it has no IPv4 default route")
-
-	s.useNetwork(1, "link eth0 2001:db8::11/64 2001:db8::1/64; ip -6 route add default via 2001:db8::1")
-	s.alias(1, "[2001:db8::11]")
-	s.alias(1, "2001:db8::11")
-	refusal := s.refuse("--servers pi1=2001:db8::11")
-	require.Contains(t, refusal, "host pi1: it has no IPv4 address")
-
-	_, remedy, _ := strings.Cut(refusal, "of the other family, such as ")
-	for assignment := range strings.FieldsSeq(remedy) {
-		name, value, _ := strings.Cut(assignment, "=")
-		t.Setenv(name, value)
-	}
-	require.NotEmpty(t, os.Getenv("POD_CIDR"))
-	assert.Contains(t, s.up("--dry-run --servers pi1=2001:db8::11"), "K3s will use 2001:db8::11 on eth0")
-}
-
-func TestHostObject_DropsTheNodeIPOfAPreviousAddress(t *testing.T) {
-	t.Parallel()
-	b := flavorBlueprint(t, nil)
-	existing := &infrav1.KThreesSSHHost{Spec: infrav1.KThreesSSHHostSpec{Address: "10.0.0.1:22", NodeIPs: []string{"10.0.0.1"}, FlannelIface: "eth1"}}
-	for address, want := range map[string][]string{"10.0.0.1:22": {"10.0.0.1"}, "10.0.0.2:22": nil} {
-		object, err := b.hostObject(&host{name: "pi1", server: true, spec: infrav1.KThreesSSHHostSpec{Address: address}}, existing)
-		require.NoError(t, err)
-		assert.Equal(t, want, object.Spec.NodeIPs)
-	}
+	s.up("-f ./lab.yaml --servers pi1")
+	s.useLAN("outside iptables -A INPUT -d 192.0.2.11 -p tcp --dport 6443 -j REJECT --reject-with icmp-host-prohibited")
+	s.hosts[0].Tool("ufw", "echo 'Status: active'")
+	refusal := s.refuse("--workers pi2")
+	require.Contains(t, refusal, "sudo ufw allow from $source")
+	assert.NotContains(t, refusal, "sudo ufw allow 6443/tcp")
 }

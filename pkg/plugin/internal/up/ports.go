@@ -94,7 +94,7 @@ func (plan portPlan) probes(nodes []*node) (probes []*probe) {
 			if other == server {
 				continue
 			}
-			add(other, server, server.address, plan.apiPort, true)
+			add(other, server, server.apiAddressFor(other), plan.apiPort, true)
 			add(other, server, server.address, kubeletPort, false)
 			if !other.server {
 				add(server, other, other.address, kubeletPort, false)
@@ -124,9 +124,18 @@ func (plan portPlan) probes(nodes []*node) (probes []*probe) {
 	return probes
 }
 
+// apiAddressFor returns the address at which a node reaches a server's API. It is invalid if that is unknown.
+func (n *node) apiAddressFor(client *node) netip.Addr {
+	if client.server || n.advertised == "" {
+		return n.address
+	}
+	address, _ := netip.ParseAddr(n.advertised) // An expression stays unknown.
+	return address
+}
+
 // addressForClients returns the address that stands for the endpoint until a server has that.
 func (n *node) addressForClients() netip.Addr {
-	if toEndpoint := n.toEndpoint(); toEndpoint.isOnLink() {
+	if toEndpoint := n.toEndpoint(); toEndpoint.isOnLink() && toEndpoint.source.IsGlobalUnicast() {
 		return toEndpoint.source
 	}
 	return n.sshAddress().Addr()
@@ -138,6 +147,9 @@ func (r *run) examinePorts(ctx context.Context, nodes []*node) ([]verdict, error
 	apiPort, _ := strconv.ParseUint(b.serverPort(), 10, 16) // The spec is valid.
 	virtual, _ := findKubeVIP(b.serverSpec())
 	owner := endpointFacts{endpoint: endpoint, nodes: nodes, route: nodes[0].toEndpoint()}.owner()
+	if int64(endpoint.Port) != int64(apiPort) {
+		owner = nil // A load balancer runs on that host.
+	}
 	plan := portPlan{
 		apiPort: uint16(apiPort), endpointPort: uint16(endpoint.Port), hasEtcd: !k3s.UsesDatastore(b.serverSpec()),
 		owner: owner, hasLoadBalancer: virtual == nil && owner == nil, hasProxy: tunnel.ProxyFor(endpoint.String()) != nil,

@@ -19,6 +19,8 @@ describe_network() {
 	report default6 "$(ip -6 route show default 2>/dev/null | default_interface)"
 	cat /etc/rancher/k3s/config.yaml.d/*.yaml 2>/dev/null |
 		sed -En 's/^(node-ip|flannel-iface): "?([-0-9A-Za-z_.:]+)([,"].*)?$/k3s-up: \1 \2/p'
+	# shellcheck disable=SC2154 # host.sh sets it.
+	[ ! -e "$state/virtual-ip" ] || report virtual-ip
 	resolve_endpoint "$1"
 	describe_firewall "$2"
 }

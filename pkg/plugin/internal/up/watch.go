@@ -62,14 +62,12 @@ func (r *run) watch(ctx context.Context, stage stall.Stage, phase func(context.C
 func (r *run) newExaminer(stage stall.Stage) *examiner {
 	b := r.blueprint
 	endpoint := k3s.EndpointOf(b.cluster)
-	config, err := k3s.ServerConfig(k3s.Server{}, b.serverSpec())
-	if err != nil {
-		config = k3s.Config{}
-	}
+	// Until its API responds, a resumed creation may turn out to have been handed over long ago.
+	isAlone := stage <= stall.Providers && (r.mode == creation || (r.mode == resumedCreation && stage != stall.API))
 	x := &examiner{
 		known: stall.Evidence{
-			Stage: stage, Cluster: r.name, Endpoint: endpoint.String(), IsAlone: r.createsCluster() && stage <= stall.Providers,
-			HasFlannel: config.WithDropIns(b.serverSpec()).Effective("flannel-backend") != "none",
+			Stage: stage, Cluster: r.name, Endpoint: endpoint.String(), IsAlone: isAlone,
+			HasFlannel: b.serverConfig().Effective("flannel-backend") != "none",
 			HasKubeVIP: slices.ContainsFunc(b.serverSpec().Files, func(file bootstrapv1.File) bool { return strings.Contains(file.Path, "kube-vip") }),
 		},
 		client: r.client, endpoint: endpoint, serverPort: b.serverPort(), progress: r.progress, dial: r.dialFromHere, advise: r.adviceForAPIError,
@@ -82,8 +80,6 @@ func (r *run) newExaminer(stage stall.Stage) *examiner {
 	}
 	return x
 }
-
-func (r *run) createsCluster() bool { return r.mode == creation || r.mode == resumedCreation }
 
 // apiServers returns the first server of an unfinished command, or else some servers of the backup.
 func (r *run) apiServers() (servers []*host) {
@@ -109,6 +105,7 @@ func (r *run) apiServers() (servers []*host) {
 // wayOut returns a function that says how to get a different spec. It advises erasing only a server that is still alone.
 func (r *run) wayOut() func(stall.Evidence) string {
 	name, cancel, isRecovery := r.name, r.cancelCommand(), r.mode == recovery || r.mode == resumedRecovery
+	isResumed := r.mode == resumedCreation
 	return func(e stall.Evidence) string {
 		switch {
 		case e.IsAlone:
@@ -117,6 +114,8 @@ func (r *run) wayOut() func(stall.Evidence) string {
 			return "To return to the previous servers instead, run: " + cancel
 		case e.Stage == stall.Cluster:
 			return "The cluster manages itself, so also correct its KThreesControlPlane or KThreesConfigTemplate with kubectl"
+		case isResumed:
+			return "A resumed creation keeps its manifest. If the cluster has never been used, see " + stallManual + "#continue-after-a-stop"
 		}
 		return ""
 	}

@@ -28,6 +28,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/up/redact"
 	"github.com/capk3s/capk3s/test/taskhost"
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 const (
@@ -255,4 +256,18 @@ printf 'Error: from-the'; printf '%s' -shell >&2; exit 1`)
 	require.NoError(t, err)
 	assert.Contains(t, string(log), "first")
 	assert.NotRegexp(t, "body|from-the", string(log))
+}
+
+// The creation was interrupted in its last wait, so its workers have joined, and may have volumes.
+func TestUp_DoesNotAdviseErasingAClusterThatWasHandedOver(t *testing.T) {
+	tier.Extended(t)
+	t.Parallel()
+	s := newSite(t, 2)
+	s.interrupt("-f ./lab.yaml --servers pi1 --workers pi2", "Waiting for all hosts")
+	s.join(2, s.secret("lab-ca")["tls.crt"])
+	s.replaceCommand("systemctl", `case $* in *NRestarts*) `+nextNumber+` ;; *ActiveState*) echo activating ;; esac`)
+	s.replaceCommand("journalctl", `for _ in 1 2 3; do echo 'time="now" level=fatal msg="unknown flag: --mistyped"'; done`)
+	output := s.upInHaste("--servers pi1 --workers pi2", s.refuseAPI, never)
+	require.Contains(t, output, stopsEarly)
+	assert.NotContains(t, output, "first erase the hosts")
 }
