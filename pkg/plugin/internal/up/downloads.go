@@ -57,6 +57,7 @@ func (r *run) fetchManifests(ctx context.Context) error {
 	for _, provider := range allProviders {
 		arguments = append(arguments, installation{}.providerFlag(provider, wanted))
 	}
+	r.progress.say(r.name, "Fetching the manifests of cert-manager and the providers")
 	kubeconfig, stop, err := serveEmptyCluster(ctx)
 	if err != nil {
 		return err

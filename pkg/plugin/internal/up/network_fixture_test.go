@@ -60,6 +60,11 @@ func (s *site) prefixes(format string, own int) string {
 	return strings.Join(prefixes, " ")
 }
 
+func (s *site) enableUFW(n int) {
+	s.hosts[n-1].Write("/etc/ufw/ufw.conf", "ENABLED=yes\n")
+	s.hosts[n-1].Tool("ufw", "echo 'Status: active'")
+}
+
 // alias lets this computer reach a host at a further address.
 func (s *site) alias(n int, address string) {
 	route, _ := s.routes.Load(fmt.Sprintf("192.0.2.1%d:22", n))

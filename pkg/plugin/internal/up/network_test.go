@@ -43,7 +43,7 @@ func TestUp_RefusesAFilteredPortBeforeAnyChange(t *testing.T) {
 	s := newSite(t, 3)
 	const arguments = "--endpoint 192.0.2.10 --servers pi1,pi2 --workers pi3"
 	s.useLAN("outside iptables -A INPUT -d 192.0.2.12 -p tcp ! --dport 22 -j REJECT --reject-with icmp-host-prohibited")
-	s.hosts[1].Tool("ufw", "echo 'Status: active'")
+	s.enableUFW(2)
 	refusal := s.refuse(arguments)
 	assert.Contains(t, refusal, "host pi2: TCP port 6443, 10250 of 192.0.2.12 is filtered (rejected, or no route) for pi1, pi3; TCP port 2379, 2380 of")
 	assert.Contains(t, refusal, "for source in 10.42.0.0/16 10.43.0.0/16 192.0.2.11 192.0.2.13; do sudo ufw allow from $source; done; sudo ufw allow 6443/tcp")
@@ -124,7 +124,7 @@ func TestUp_DoesNotAdviseOpeningTheAPIOfARunningServer(t *testing.T) {
 	s := newSite(t, 2)
 	s.up("-f ./lab.yaml --servers pi1")
 	s.useLAN("outside iptables -A INPUT -d 192.0.2.11 -p tcp --dport 6443 -j REJECT --reject-with icmp-host-prohibited")
-	s.hosts[0].Tool("ufw", "echo 'Status: active'")
+	s.enableUFW(1)
 	refusal := s.refuse("--workers pi2")
 	require.Contains(t, refusal, "sudo ufw allow from $source")
 	assert.NotContains(t, refusal, "sudo ufw allow 6443/tcp")

@@ -55,12 +55,13 @@ route_to() {
 	report route "$1" "$(ip route get "$1" 2>/dev/null | sed -n 1p)"
 }
 
-# describe_firewall POD-RANGE reports an active firewall, and whether it has a rule for the Pods.
+# describe_firewall POD-RANGE reports an active firewall, and whether it has a rule for the Pods. ufw runs only if it is
+# enabled, because it leaves a lock file.
 describe_firewall() {
 	if systemctl --quiet is-active firewalld 2>/dev/null && command -v firewall-cmd >/dev/null; then
 		report firewall firewalld
 		! timeout 20 firewall-cmd --zone=trusted --query-source="$1" >/dev/null 2>&1 || report admits-pods
-	elif rules=$(LC_ALL=C timeout 20 ufw status 2>/dev/null) && [ "${rules#Status: active}" != "$rules" ]; then
+	elif grep -qsi '^ENABLED=.\?yes' /etc/ufw/ufw.conf && rules=$(LC_ALL=C timeout 20 ufw status 2>/dev/null) && [ "${rules#Status: active}" != "$rules" ]; then
 		report firewall ufw
 		! printf '%s\n' "$rules" | grep -qF " $1" || report admits-pods
 	fi
