@@ -18,8 +18,10 @@ const (
 	// MirrorBinary is Debian's name for the registry of the Distribution project.
 	MirrorBinary = "docker-registry"
 
-	// MirrorPort is the port of a [Mirror]'s registry, and WebMirrorPort that of its web server.
-	MirrorPort    = "5443"
+	// MirrorPort is the port of a [Mirror]'s registry.
+	MirrorPort = "5443"
+
+	// WebMirrorPort is the port of its web server.
 	WebMirrorPort = "5444"
 
 	mirrorConfig = `version: 0.1

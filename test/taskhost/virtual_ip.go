@@ -8,8 +8,10 @@ import (
 )
 
 const (
-	// KubeVIP is the path of kube-vip's static Pod, and KubeVIPPod is an excerpt of its manifest.
-	KubeVIP    = DataDir + "/agent/pod-manifests/kube-vip.yaml"
+	// KubeVIP is the path of kube-vip's static Pod.
+	KubeVIP = DataDir + "/agent/pod-manifests/kube-vip.yaml"
+
+	// KubeVIPPod is an excerpt of its manifest.
 	KubeVIPPod = "name: kube-vip\nenv:\n- {name: address, value: \"192.0.2.10\"}\n- {name: bgp_routerid, value: 192.0.2.11}\n"
 
 	// EtcdConfig is the file that K3s writes when it starts etcd.

@@ -226,7 +226,7 @@ func TestDial_ReportsWhatTheHostHasSeen(t *testing.T) {
 				<-release
 			}
 			if address == "closed:1" {
-				return nil, errors.New("Connection refused") //nolint:staticcheck // This is the text of sshd.
+				return nil, errors.New("Connection refused") // This is the text of sshd.
 			}
 			near, far := net.Pipe()
 			go func() { _, _ = io.Copy(far, far) }()

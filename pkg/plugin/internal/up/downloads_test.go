@@ -22,8 +22,10 @@ func (s *site) writeRepositories() {
 	s.write("cert-manager/v1.21.1/cert-manager.yaml", namespace)
 	config := "cert-manager: {version: v1.21.1, url: " + s.path("cert-manager/v1.21.1/cert-manager.yaml") + "}\nproviders:\n"
 	for _, p := range []struct{ name, kind, directory string }{
-		{"cluster-api", "CoreProvider", "cluster-api/" + clusterAPIVersion}, {"k3s", "BootstrapProvider", "bootstrap-k3s/v0.9.0-dev"},
-		{"k3s", "ControlPlaneProvider", "control-plane-k3s/v0.9.0-dev"}, {"k3s", "InfrastructureProvider", "infrastructure-k3s/v0.9.0-dev"},
+		{"cluster-api", "CoreProvider", "cluster-api/" + clusterAPIVersion},
+		{"k3s", "BootstrapProvider", "bootstrap-k3s/v0.9.0-dev"},
+		{"k3s", "ControlPlaneProvider", "control-plane-k3s/v0.9.0-dev"},
+		{"k3s", "InfrastructureProvider", "infrastructure-k3s/v0.9.0-dev"},
 	} {
 		s.write(p.directory+"/components.yaml", namespace)
 		s.write(p.directory+"/metadata.yaml", metadata)
