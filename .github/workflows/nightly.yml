@@ -136,8 +136,6 @@ jobs:
       with: {version: v4.2.0}
     - run: .github/download-inputs.sh "$INPUTS"
       if: matrix.group != 'faults'
-    - run: sudo apt-get update && sudo apt-get install --yes docker-registry
-      if: matrix.group == 'up-offline'
     - run: >-
         sudo make test-real PATH="$PATH" GROUP='${{ matrix.group }}'
         KUBE_VIP_DIR="$INPUTS" LOCAL_PATH_DIR="$INPUTS" COREDNS_DIR="$INPUTS" CERT_MANAGER_DIR="$INPUTS" CERT_MANAGER_CHART="$INPUTS/cert-manager"

@@ -225,7 +225,7 @@ func (s *dockerSuite) testUpOffline(t *testing.T) {
 				add("/agentConfig/extraConfig", toJSON(t, settings.AgentConfig.ExtraConfig)),
 			}, ", ")+"]")
 		}
-		c.run(saveAs("secret.yaml", local.Replace(dedent(create.yaml[1]))) + "cat secret.yaml >>lab.yaml")
+		c.run(saveAs("secret.yaml", local.Replace(dedent(create.yaml[1]))) + "echo --- | cat - secret.yaml >>lab.yaml")
 		assert.Contains(c.t, c.run(offline+create.sh[1]), "Cluster lab is ready")
 		c.attach()
 		c.awaitSpec(want)

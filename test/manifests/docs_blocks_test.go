@@ -34,15 +34,17 @@ func blocksOf(t *testing.T, page string) []block {
 	t.Helper()
 	var blocks []block
 	var current *block
+	var indentation string // A block in a list is indented.
 	for i, line := range readLines(t, page) {
 		language, isFence := strings.CutPrefix(strings.TrimSpace(line), "```")
 		switch {
 		case isFence && current == nil:
 			current = &block{page: filepath.Base(page), language: language, line: i + 1}
+			indentation, _, _ = strings.Cut(line, "`")
 		case isFence:
 			blocks, current = append(blocks, *current), nil
 		case current != nil:
-			current.text += line + "\n"
+			current.text += strings.TrimPrefix(line, indentation) + "\n"
 		}
 	}
 	require.Nil(t, current, "%s has an unterminated code block", page)

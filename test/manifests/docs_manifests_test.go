@@ -36,7 +36,7 @@ func TestDocs_ManifestsAreAccepted(t *testing.T) {
 	tested := 0
 	for _, page := range pages(t) {
 		for _, b := range blocksOf(t, page) {
-			assert.Containsf(t, []string{"mermaid", "sh", "ssh-config", "text", "yaml"}, b.language, "%s: no test checks blocks in this language", b)
+			assert.Containsf(t, []string{"haproxy", "mermaid", "sh", "ssh-config", "text", "yaml"}, b.language, "%s: no test checks blocks in this language", b)
 			if b.language != "yaml" {
 				assert.NotContainsf(t, b.text, "apiVersion:", "%s: a manifest must be in a yaml block to be tested", b)
 				continue
@@ -99,6 +99,10 @@ func requireProviders(t *testing.T, config string) {
 	path := filepath.Join(t.TempDir(), "clusterctl.yaml")
 	require.NoError(t, os.WriteFile(path, []byte(config), 0o600))
 	known := string(outputOf(t, exec.Command(programs.Require(t, "clusterctl"), "config", "repositories", "--config", path)))
+	if !strings.Contains(config, "name: k3s") {
+		assert.Regexp(t, `(?m)^cluster-api +CoreProvider +/\S+/ +core-components.yaml`, known, "a local repository")
+		return
+	}
 	assert.Regexp(t, `(?m)^k3s +BootstrapProvider +https://\S+/ +`+release.BootstrapComponents, known)
 	assert.Regexp(t, `(?m)^k3s +ControlPlaneProvider +https://\S+/ +`+release.ControlPlaneComponents, known)
 }
