@@ -72,6 +72,16 @@ func TestUp_RefusesAServerThatThisComputerCannotReach(t *testing.T) {
 	assert.Equal(t, before, s.hostFiles())
 }
 
+func TestProbeFromHere_RecognizesAClosedPortOnWindowsToo(t *testing.T) {
+	t.Parallel()
+	for errno, want := range map[syscall.Errno]portState{syscall.ECONNREFUSED: portClosed, 10061: portClosed, syscall.EHOSTUNREACH: portRejected} {
+		s := &session{systems: systems{dial: func(context.Context, string, string) (net.Conn, error) { return nil, &net.OpError{Err: errno} }}}
+		state, err := s.probeFromHere(t.Context(), &host{}, netip.MustParseAddrPort("192.0.2.11:6443"))
+		require.NoError(t, err)
+		assert.Equal(t, want, state)
+	}
+}
+
 func TestUp_ProbesFromTheRunningServersToANewHost(t *testing.T) {
 	tier.Extended(t)
 	t.Parallel()

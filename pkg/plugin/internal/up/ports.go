@@ -28,6 +28,9 @@ const (
 	// portTimeout is that of survey.sh.
 	portTimeout = 5 * time.Second
 
+	// refusedOnWindows is WSAECONNREFUSED, which does not match [syscall.ECONNREFUSED].
+	refusedOnWindows = syscall.Errno(10061)
+
 	// maxNamedSources limits the list in a message.
 	maxNamedSources = 4
 )
@@ -206,7 +209,7 @@ func (s *session) probeFromHere(ctx context.Context, h *host, target netip.AddrP
 	case err == nil:
 		_ = conn.Close()
 		return portOpen, nil
-	case errors.Is(err, syscall.ECONNREFUSED):
+	case errors.Is(err, syscall.ECONNREFUSED), errors.Is(err, refusedOnWindows):
 		return portClosed, nil
 	case errors.Is(err, openssh.ErrProhibited):
 		return "", fmt.Errorf("host %s: %w", h.name, err)
