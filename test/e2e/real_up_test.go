@@ -292,6 +292,10 @@ func (s *dockerSuite) testUpOnThreeHosts(t *testing.T) {
 kubectl delete pods --all-namespaces --selector='cluster.x-k8s.io/provider in (bootstrap-k3s,control-plane-k3s,infrastructure-k3s)'
 kubectl wait pods --all-namespaces --selector=cluster.x-k8s.io/provider --for=condition=Ready --timeout=5m`)
 	})
-	c.scenario(t, "down", func() { c.requireRemoved("host-2", "host-3", "host-4", "host-5") })
+	c.scenario(t, "down", func() {
+		assert.Contains(c.t, c.run("! echo y | clusterctl k3s down lab"), "may still have its data or its SSH key: pi1.")
+		c.run(`sed -i '/host: pi1$/,/state:/s/state: .*/state: gone/' lab.authorizations`)
+		c.requireRemoved("host-2", "host-3", "host-4", "host-5")
+	})
 	requireNoRequestForbidden(t, s.engine)
 }
