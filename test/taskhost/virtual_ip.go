@@ -17,9 +17,11 @@ const (
 	// EtcdConfig is the file that K3s writes when it starts etcd.
 	EtcdConfig = DataDir + "/server/db/etcd/config"
 
-	// NodeIPFile is the drop-in with the address of a server with kube-vip. OwnNodeIP is its setting after [Host.HoldVirtualIP].
+	// NodeIPFile is the drop-in with the address of a server with kube-vip.
 	NodeIPFile = Config + ".d/zz-node-ip.yaml"
-	OwnNodeIP  = `node-ip: "192.0.2.11"`
+
+	// OwnNodeIP is its setting after [Host.HoldVirtualIP].
+	OwnNodeIP = `node-ip: "192.0.2.11"`
 )
 
 // HoldVirtualIP turns the host into an etcd member with kube-vip and without node-ip. A stand-in for ip lists the virtual IP first.
