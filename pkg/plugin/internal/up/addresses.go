@@ -107,8 +107,10 @@ func findAnchor(nodes []*node, f family) (_ *node, _ netip.Addr, reason string) 
 func (n *node) automaticAddress(f family) netip.Addr {
 	toEndpoint, standard := n.network.endpointRoute(f), n.network.defaultInterface(f)
 	attached := n.network.interfaceOf(toEndpoint.source)
+	sharesSubnet := toEndpoint.isOnLink() && familyOf(toEndpoint.source) == f
+	isOnOtherInterface := attached != "" && attached != standard
 	// The bootstrap does not resolve a name.
-	if toEndpoint.isOnLink() && familyOf(toEndpoint.source) == f && attached != "" && attached != standard && !n.network.endpointIsName {
+	if sharesSubnet && isOnOtherInterface && !n.network.endpointIsName {
 		return toEndpoint.source
 	}
 	return n.network.firstOn(standard, f)

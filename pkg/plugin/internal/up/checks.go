@@ -100,7 +100,7 @@ func (r *run) checkAgainstSpec(ctx context.Context, h *host) error {
 	}
 	isUnused := h.report.Claim == ""
 	isReplaced := r.mode == recovery && !b.keepsWorker(h)
-	if spec == nil || (!isUnused && !isReplaced) {
+	if spec == nil || !r.isNew(h) {
 		return nil
 	}
 	if isReplaced {

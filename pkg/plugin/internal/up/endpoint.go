@@ -64,12 +64,17 @@ func (r *run) examineEndpoint(ctx context.Context, nodes []*node) ([]verdict, er
 	return f.judge(), nil
 }
 
+// address returns the endpoint's IP address. It is invalid for a name that the first server cannot resolve.
+func (f endpointFacts) address() netip.Addr {
+	if address, err := netip.ParseAddr(f.endpoint.Host); err == nil {
+		return address
+	}
+	return f.route.destination
+}
+
 // owner returns the host whose own address is the endpoint, or nil. That can also be its address behind NAT.
 func (f endpointFacts) owner() *node {
-	address, err := netip.ParseAddr(f.endpoint.Host)
-	if err != nil {
-		address = f.route.destination
-	}
+	address := f.address()
 	for _, n := range f.nodes {
 		hasAddress := address.IsValid() && (n.sshAddress().Addr() == address || n.network.interfaceOf(address) != "")
 		// Debian maps a host's own name to a loopback address.
@@ -81,8 +86,9 @@ func (f endpointFacts) owner() *node {
 }
 
 func (f endpointFacts) judge() []verdict {
-	if verdicts := f.judgeName(); slices.ContainsFunc(verdicts, func(v verdict) bool { return v.isCertain }) {
-		return verdicts
+	ofName := f.judgeName()
+	if hasRefusal(ofName) {
+		return ofName
 	}
 	virtual, isKnown := findKubeVIP(f.spec)
 	var verdicts []verdict
@@ -96,7 +102,7 @@ func (f endpointFacts) judge() []verdict {
 			"For a virtual IP, use --endpoint %[2]s without VIRTUAL_IP=false, and add any name to serverConfig.tlsSan", f.endpoint, f.route.destination)
 		verdicts = []verdict{v.unlessPrepared(mayAddSoftware(f.spec))}
 	}
-	return append(f.judgeName(), verdicts...)
+	return append(ofName, verdicts...)
 }
 
 func (f endpointFacts) judgeName() (verdicts []verdict) {
@@ -153,10 +159,7 @@ func (f endpointFacts) judgeVirtualIP(virtual *kubeVIP) (verdicts []verdict) {
 	if virtual.port != listenPort {
 		verdicts = append(verdicts, refuse("", "kube-vip expects the API on port %s, but K3s listens on %s. Set the variable port in the file kube-vip.yaml", virtual.port, listenPort))
 	}
-	address, err := netip.ParseAddr(f.endpoint.Host)
-	if err != nil {
-		address = f.route.destination
-	}
+	address := f.address()
 	if virtual.address.IsValid() && address.IsValid() && virtual.address != address {
 		v := refuse("", "the Cluster's endpoint is %s, but the file kube-vip.yaml has %s. Replace that address everywhere in the manifest", f.endpoint.Host, virtual.address)
 		// A router or a load balancer may forward the endpoint to the virtual IP.
@@ -174,7 +177,9 @@ func (f endpointFacts) judgeVirtualIP(virtual *kubeVIP) (verdicts []verdict) {
 			"or the network is a cloud's, see %s", address, loadBalancerGuide))
 	}
 	for _, n := range f.nodes {
-		if toEndpoint := n.network.endpointRoute(familyOf(address)); n.server && n.network.isKnown() && toEndpoint.destination.IsValid() && !toEndpoint.isOnLink() {
+		toEndpoint := n.network.endpointRoute(familyOf(address))
+		isRouteKnown := n.network.isKnown() && toEndpoint.destination.IsValid()
+		if n.server && isRouteKnown && !toEndpoint.isOnLink() {
 			v := refuse(n.name, "the endpoint %s is outside its subnets, so kube-vip cannot announce it. Choose an unused address beside %s. For a load balancer, "+
 				"or a network without ARP, see %s", address, n.address, loadBalancerGuide)
 			verdicts = append(verdicts, v.unlessPrepared(n.mayBePrepared))

@@ -9,7 +9,7 @@ import (
 
 const requirements = "https://github.com/capk3s/capk3s/blob/main/docs/ssh.md#requirements"
 
-// firewallRules is what a host's firewall must admit. Only the API is opened to everyone, because VXLAN has no authentication.
+// firewallRules is what a host's firewall must admit. They name each host, because VXLAN has no authentication.
 type firewallRules struct {
 	apiPort string
 

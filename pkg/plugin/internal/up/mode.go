@@ -44,7 +44,8 @@ func (r *run) load(ctx context.Context) (err error) {
 			return err
 		}
 	}
-	if startsOver := len(r.servers) > 0 && r.snapshot == "" && r.backupFile == ""; startsOver && r.newest != nil && r.newest.wasRemoved() {
+	mayCreate := len(r.servers) > 0 && r.snapshot == "" && r.backupFile == ""
+	if mayCreate && r.newest != nil && r.newest.wasRemoved() {
 		r.removed = r.newest
 		r.newest = nil
 	}

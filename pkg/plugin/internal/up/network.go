@@ -92,7 +92,7 @@ func (r *run) checkNetwork(ctx context.Context) error {
 		verdicts = append(verdicts, found...)
 	}
 	// Without the addresses and the endpoint, the probes would only repeat those problems.
-	if !slices.ContainsFunc(verdicts, func(v verdict) bool { return v.isCertain }) {
+	if !hasRefusal(verdicts) {
 		found, err := r.examinePorts(ctx, nodes)
 		if err != nil {
 			return unchanged(err)

@@ -3,6 +3,7 @@ package up
 import (
 	"errors"
 	"fmt"
+	"slices"
 )
 
 // verdict is a problem that a check has found before any change.
@@ -28,6 +29,10 @@ func (v verdict) unlessPrepared(mayBePrepared bool) verdict {
 		return doubt(v.host, "unless the spec's commands or files correct this, the command will not finish: %s", v.text)
 	}
 	return v
+}
+
+func hasRefusal(verdicts []verdict) bool {
+	return slices.ContainsFunc(verdicts, func(v verdict) bool { return v.isCertain })
 }
 
 // announce prints the warnings, and returns an error with the refusals.
