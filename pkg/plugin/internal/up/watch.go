@@ -3,12 +3,11 @@ package up
 import (
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 	"sync"
 	"time"
 
-	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/nodetask/virtualip"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/up/stall"
 )
@@ -68,7 +67,7 @@ func (r *run) newExaminer(stage stall.Stage) *examiner {
 		known: stall.Evidence{
 			Stage: stage, Cluster: r.name, Endpoint: endpoint.String(), IsAlone: isAlone,
 			HasFlannel: b.serverConfig().Effective("flannel-backend") != "none",
-			HasKubeVIP: slices.ContainsFunc(b.serverSpec().Files, func(file bootstrapv1.File) bool { return strings.Contains(file.Path, "kube-vip") }),
+			HasKubeVIP: virtualip.Configured(b.serverSpec().Files, b.serverSpec().PreK3sCommands),
 		},
 		client: r.client, endpoint: endpoint, serverPort: b.serverPort(), progress: r.progress, dial: r.dialFromHere, advise: r.adviceForAPIError,
 	}
