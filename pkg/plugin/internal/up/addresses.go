@@ -83,7 +83,7 @@ func findAnchor(nodes []*node, f family) (_ *node, _ netip.Addr, reason string) 
 		func(n *node) bool { return n.server && n.keepsSettings },
 	} {
 		for _, n := range nodes {
-			if address := n.currentAddress(f); isFixed(n) && address.IsValid() {
+			if address := n.currentAddress(f); isFixed(n) && address.IsValid() && n.mayAnchor(address) {
 				return n, address, "as before"
 			}
 		}
@@ -101,6 +101,12 @@ func findAnchor(nodes []*node, f family) (_ *node, _ netip.Addr, reason string) 
 		return first, named, "because you have named the host by this private address"
 	}
 	return first, automatic, "which has the default route"
+}
+
+// mayAnchor accepts a worker's address only if the user or the backup has named it. Root on a worker could otherwise move the servers of a
+// recovery to a different network.
+func (n *node) mayAnchor(address netip.Addr) bool {
+	return n.server || address == n.sshAddress().Addr() || slices.Contains(n.spec.NodeIPs, address.String())
 }
 
 // automaticAddress returns the address that the bootstrap and K3s choose without settings. It is invalid if there is none.
