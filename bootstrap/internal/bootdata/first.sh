@@ -2,7 +2,7 @@
 # shellcheck disable=SC2154 # bootstrap.sh sets the variables.
 
 # Checks whether a server responds at the endpoint in 90-join.yaml. The check is repeated, because a load balancer may route
-# a request to this machine or to a dead server.
+# a request to this machine or to a dead server. The requests run at once, because each waits for seconds if no host has the virtual IP yet.
 boot_cluster_runs() {
 	boot_url=$(sed -n 's/^server: "\(.*\)"$/\1/p' "$boot_dir/90-join.yaml")/ping
 	for _ in 1 2 3 4 5; do
@@ -10,7 +10,7 @@ boot_cluster_runs() {
 			curl -sfk --connect-timeout 5 --max-time 10 "$boot_url"
 		else
 			${boot_limit:+timeout 10} wget -q -t 1 -O - --no-check-certificate "$boot_url"
-		fi
+		fi &
 	done 2>/dev/null | grep -q pong
 }
 

@@ -235,6 +235,19 @@ esac`)
 	}
 }
 
+// A request to a virtual IP that no host has fails only after three seconds.
+func TestScript_ChecksTheEndpointWithConcurrentRequests(t *testing.T) {
+	t.Parallel()
+	c := computer.New(t)
+	c.Command("curl", `case $* in
+*/ping) echo >>/root/begun; timeout 20 sh -c 'until [ $(wc -l </root/begun) = 5 ]; do :; done' && echo >>/root/met;;
+*) echo true;;
+esac`)
+	log, err := bootstrap(t, c, testMachine(FirstServer))
+	require.NoError(t, err, log)
+	require.Equal(t, strings.Repeat("\n", 5), c.Read("/root/met"))
+}
+
 // The endpoint may be unreachable until a firewall is corrected.
 func TestScript_WaitsForAWorkerUntilItJoins(t *testing.T) {
 	t.Parallel()
