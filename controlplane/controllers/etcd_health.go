@@ -20,6 +20,9 @@ const (
 	// healthPoll is the interval of the probes during an operation, and while etcd has a problem.
 	healthPoll = 10 * time.Second
 
+	// joinPoll is their interval just after a new server has registered its Node. Its tunnel opens seconds later, without a watch event.
+	joinPoll = time.Second
+
 	// fillingPoll is their interval while the database is almost full. The servers may stop soon after the alarm.
 	fillingPoll = time.Minute
 
@@ -57,7 +60,7 @@ func (s *scope) probeAndDecide(ctx context.Context) (p plan) {
 		resting = etcdAtRest(s, &p)
 	}
 	s.memory.probedAt = s.now
-	s.memory.probesUrgent = p.disrupts || healthInterval(s, &p) == healthPoll
+	s.memory.probesUrgent = p.disrupts || slices.Contains([]time.Duration{joinPoll, healthPoll}, healthInterval(s, &p))
 	s.memory.restingProbes = nil
 	if resting {
 		s.memory.restingProbes = s.probes
@@ -176,6 +179,8 @@ func healthInterval(s *scope, p *plan) time.Duration {
 	starting := len(s.Machines.Filter(view.IsStarting)) > 0 && len(s.Machines.Filter(view.IsHealthy)) < len(s.Machines)
 	busy := slices.ContainsFunc(serverOperations, func(kind operation.Kind) bool { return p.progress(s, kind).Stage != operation.Idle })
 	switch {
+	case len(s.Machines.Filter(view.AwaitsFirstProbe)) > 0:
+		return joinPoll
 	case troubled, starting, busy:
 		return healthPoll
 	case view.AlmostFull() != "":

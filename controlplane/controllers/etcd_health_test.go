@@ -93,6 +93,25 @@ func TestDecide_DeletesNoServerForAFailedProbeAlone(t *testing.T) {
 	assert.Equal(t, s.Machines["m1"], decide(s).delete)
 }
 
+func TestHealthInterval_IsShortOnlyWhileANewNodeOpensItsTunnel(t *testing.T) {
+	interrupted := etcdprobe.Result{State: etcdprobe.Interrupted}
+	for name, tc := range map[string]struct {
+		m1      etcdprobe.Result
+		nodeAge time.Duration
+		want    time.Duration
+	}{
+		"no tunnel yet":        {interrupted, 2 * time.Second, joinPoll},
+		"no response yet":      {downMember, 2 * time.Second, joinPoll},
+		"healthy":              {healthyMember, 2 * time.Second, 0},
+		"no tunnel for long":   {interrupted, 15 * time.Second, healthPoll},
+		"a Node of the future": {interrupted, -time.Hour, healthPoll},
+	} {
+		s := probedScope(3, tc.m1)
+		s.etcd().NodeOf(s.Machines["m1"]).CreationTimestamp = metav1.NewTime(s.now.Add(-tc.nodeAge))
+		assert.Equal(t, tc.want, healthInterval(s, &plan{}), name)
+	}
+}
+
 func TestDecide_BlamesTheFailingMemberIfANewServerCannotJoin(t *testing.T) {
 	s := probedScope(4, downMember)
 	*s.ControlPlane.Spec.Replicas = 3

@@ -25,6 +25,9 @@ const (
 	// machineLag is how long Cluster API may take to copy a Node's condition to its Machine.
 	machineLag = 20 * time.Second
 
+	// tunnelLag is how long after its Node a new server is expected to open its tunnel.
+	tunnelLag = 15 * time.Second
+
 	// fullPercent is the share of its quota from which a database is reported as almost full.
 	fullPercent = 80
 )
@@ -39,6 +42,13 @@ func (v *View) probeOf(machine *clusterv1.Machine) etcdprobe.Result {
 
 // IsFailing reports whether a probe showed that a Machine's member is down or cut off.
 func (v *View) IsFailing(machine *clusterv1.Machine) bool { return v.probeOf(machine).Failing() }
+
+// AwaitsFirstProbe reports whether a Machine's Node has just registered, and the probe of its member does not succeed yet.
+func (v *View) AwaitsFirstProbe(machine *clusterv1.Machine) bool {
+	node, probe := v.NodeOf(machine), v.probeOf(machine)
+	hasFailed := probe.Failing() || probe.State == etcdprobe.Interrupted
+	return hasFailed && node != nil && v.Now.Sub(node.CreationTimestamp.Time).Abs() < tunnelLag
+}
 
 // failure describes the failing member of a Machine.
 func (v *View) failure(machine *clusterv1.Machine) string {
