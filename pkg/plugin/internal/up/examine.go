@@ -154,7 +154,7 @@ func (h *host) examine(ctx context.Context) stall.Host {
 	found := stall.Host{
 		Name: h.name, Steps: boundedLines(reported["step"]), Bootstrapped: reported.has("bootstrapped"), HasScriptFile: reported.has("fetching"),
 		State: last("state"), OpenRC: reported.has("openrc"), Restarts: int(number("restarts")),
-		Exits: boundedLines(reported["exit"]), LastError: last("error"),
+		Exits: boundedLines(reported["exit"]), FirstExit: last("first-exit"), LastError: last("error"),
 		Uploaded: number("uploaded"), Downloaded: number("downloaded"), Images: number("images") << 10,
 	}
 	// The name becomes a part of a command that the user may run.

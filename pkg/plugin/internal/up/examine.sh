@@ -47,11 +47,12 @@ examine_script() {
 	tail -n 5000 "/var/log/$service.log" 2>/dev/null | examine_log
 }
 
-# examine_log reports K3s' last exits, and its last other error. Errors about a canceled context only follow the cause of a shutdown.
+# examine_log reports K3s' first and last exits, and its last other error. Errors about a canceled context only follow the cause of a shutdown.
 examine_log() {
 	errors=$(tr -d '\000' | grep -v 'context canceled' |
 		grep -E '^time="[^"]*" level=(error|fatal|info msg="(Waiting (to retrieve|for other members)|Failed to))|^F[0-9]{4} |^panic: |Exec format error')
 	exits='^time="[^"]*" level=(fatal|error msg="Shutdown request received)|^F[0-9]{4} |^panic: |Failed to execute .*Exec format error'
+	printf '%s\n' "$errors" | grep -E "$exits" | sed -n 1p | report_lines first-exit
 	printf '%s\n' "$errors" | grep -E "$exits" | tail -n 3 | report_lines exit
 	printf '%s\n' "$errors" | grep -Ev "$exits" | grep '^time=' | tail -n 1 | report_lines error
 }

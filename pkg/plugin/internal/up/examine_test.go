@@ -33,7 +33,8 @@ func TestExamineHost_ReportsOnlyKnownLinesWithEachShell(t *testing.T) {
 	h.Write(ownDirectory+"/images/v1.tar.gz.part", "12345")
 	want := strings.Join([]string{
 		"uploaded 5", "step k3s-bootstrap: running preK3sCommands/001", "step curl: (6)", "step [INFO]  Downloading", "step [ERROR]  Download failed",
-		"step k3s-bootstrap: attempt 1 of", "service k3s-agent", "openrc", "state started", "restarts 7", "exit " + exit, `error time="now" level=error msg="long ...`,
+		"step k3s-bootstrap: attempt 1 of", "service k3s-agent", "openrc", "state started", "restarts 7", "first-exit " + exit, "exit " + exit,
+		`error time="now" level=error msg="long ...`,
 	}, "\n")
 	for _, h.Shell = range taskhost.Shells {
 		printed := h.Run("sh", "-c", operations+examination+"examine_host")

@@ -86,16 +86,17 @@ func TestUp_StopsIfK3sKeepsExiting(t *testing.T) {
 	h.Write("/test/install.sh", "echo output-of-a-command; "+installScript)
 	s.replaceCommand("systemctl", `case $* in *NRestarts*) `+nextNumber+` ;; *ActiveState*) echo activating ;; 
 is-active*) [ ! -e /test/broken ] || ! /bin/sleep 1 ;; esac`)
-	s.replaceCommand("journalctl", `for _ in 1 2 3; do
+	// A real K3s names the flag only at its first start.
+	s.replaceCommand("journalctl", `
 printf 'time="now" level=error msg="Shutdown request received: \\"apiserver exited: unknown flag: --no-such-flag \033[2J%s\\""\n' "$(sed 's/.*://' `+taskhost.DataDir+`/server/token)"
 echo 'time="now" level=fatal msg="context canceled"'
-done`)
+for _ in 1 2 3; do echo 'time="now" level=fatal msg="Error: failed to reconcile with local datastore: no bootstrap data found in datastore"'; done`)
 
 	output := s.upInHaste(createOnOneHost, func(*run) {}, never)
 	assert.Contains(t, output, "pi1: Waiting for K3s to become ready")
 	assert.Contains(t, output, "lab: No progress for 2 minutes")
-	assert.Regexp(t, `(?s)`+stopsEarly+`.*pi1: K3s keeps exiting.*unknown flag: --no-such-flag \[redacted\].*To resume.*k3s down lab\nThe log is in .*lab.log`, output)
-	assert.Equal(t, 2, strings.Count(output, "K3s keeps exiting"), output)
+	assert.Regexp(t, `(?s)`+stopsEarly+`.*pi1: K3s cannot start again.*unknown flag: --no-such-flag \[redacted\].*To resume.*k3s down lab\nThe log is in .*lab.log`, output)
+	assert.Equal(t, 2, strings.Count(output, "K3s cannot start again"), output)
 	assert.NotContains(t, output, "output-of-a-command")
 	assert.Contains(t, s.read("lab.log"), output)
 

@@ -72,9 +72,9 @@ type Host struct {
 	OpenRC         bool
 	Restarts       int
 
-	// Exits has the log lines with which K3s last ended, and LastError is its last line about any other error.
-	Exits     []string
-	LastError string
+	// Exits has the log lines with which K3s last ended, and FirstExit that of its first end. LastError is its last line about any other error.
+	Exits                []string
+	FirstExit, LastError string
 
 	// These are the bytes of an unfinished upload, of an unfinished download of K3s, and of containerd's images.
 	Uploaded, Downloaded, Images int64

@@ -39,6 +39,9 @@ const (
 	checkInternet = "Check the host's DNS, proxy and access to the internet"
 	bootstrapLog  = "/var/lib/cluster-api-k3s/bootstrap.log"
 
+	// emptyDatastore is the error of each later start if the first one has created etcd, but has ended before it stored the cluster's keys.
+	emptyDatastore = "no bootstrap data found in datastore"
+
 	// minExits is the number of equal exits from which K3s counts as unable to start.
 	minExits = 3
 )
@@ -174,6 +177,14 @@ func (r *Report) judgeService(h Host) {
 	switch {
 	case isHealthy && h.Restarts < minExits:
 		f.Remedy = ""
+	case !isHealthy && h.hasFailedItsFirstStart():
+		f.State = "K3s cannot start again, because its first start has ended before it stored the cluster's keys"
+		f.Final, f.InSpec, f.Attempts = true, true, h.Restarts
+		f.Remedy = "Correct the cause, and erase the host"
+		// After a power cut, the log has no earlier exit.
+		if !strings.Contains(h.FirstExit, emptyDatastore) {
+			f.Quote = messageOf(h.FirstExit)
+		}
 	case len(h.Exits) > 0 && (h.Restarts > 0 || h.State == "failed"):
 		f.State += ". K3s last exited with"
 		f.Quote = messageOf(h.Exits[len(h.Exits)-1])
@@ -193,6 +204,11 @@ func (r *Report) judgeService(h Host) {
 		f.Quote = messageOf(h.LastError)
 	}
 	r.add(f)
+}
+
+// hasFailedItsFirstStart is false for a server that has worked, because the same error then means that its data is damaged.
+func (h Host) hasFailedItsFirstStart() bool {
+	return !h.Bootstrapped && h.keepsExiting() && strings.Contains(h.Exits[len(h.Exits)-1], emptyDatastore)
 }
 
 func (h Host) keepsExiting() bool {

@@ -17,9 +17,11 @@ const (
 	logTime     = `time="2027-01-04T10:00:00Z" `
 	unknownFlag = logTime + `level=error msg="Shutdown request received: \"apiserver exited: unknown flag: --no-such-flag\""`
 	noServer    = logTime + `level=fatal msg="Error: preparing server: failed to get CA certs: Get \"https://192.0.2.10:6443/cacerts\": dial tcp: i/o timeout"`
-	noPlugin    = "container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized"
-	tainted     = "0/1 nodes are available: 1 node(s) had untolerated taint(s). no new claims to deallocate, preemption: 0/1 nodes are available."
-	notFound    = `rpc error: code = NotFound desc = failed to pull and unpack image "r/i:1": failed to resolve reference "r/i:1": r/i:1: not found`
+	noKeys      = logTime + `level=fatal msg="Error: preparing server: failed to bootstrap cluster data: failed to reconcile with local datastore: ` +
+		`no bootstrap data found in datastore - check server token value and verify datastore integrity"`
+	noPlugin = "container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized"
+	tainted  = "0/1 nodes are available: 1 node(s) had untolerated taint(s). no new claims to deallocate, preemption: 0/1 nodes are available."
+	notFound = `rpc error: code = NotFound desc = failed to pull and unpack image "r/i:1": failed to resolve reference "r/i:1": r/i:1: not found`
 )
 
 // verdict is a text that a report must have, and whether any finding is final. An empty text requires that there is no finding.
@@ -66,6 +68,12 @@ func TestJudge_ExplainsAHost(t *testing.T) {
 		"corrected":         {with(exiting(unknownFlag), func(h *Host) { h.State = "active" }), verdict{"is active, after 9 restarts", false}},
 		"OpenRC":            {with(exiting(unknownFlag), func(h *Host) { h.State, h.OpenRC = "started", true }), verdict{"keeps exiting", true}},
 		"OpenRC's log":      {Host{Service: "k3s-agent", OpenRC: true}, verdict{"/var/log/k3s-agent.log", false}},
+		"a failed first start": {
+			with(exiting(noKeys), func(h *Host) { h.FirstExit = unknownFlag }),
+			verdict{"before it stored the cluster's keys: apiserver exited: unknown flag: --no-such-flag. Correct the cause, and erase", true},
+		},
+		"an interrupted first start": {with(exiting(noKeys), func(h *Host) { h.FirstExit = noKeys }), verdict{"the cluster's keys: . Correct", true}},
+		"a server that has worked":   {with(exiting(noKeys), func(h *Host) { h.Bootstrapped = true }), verdict{"last exited with: preparing server", false}},
 		"waits for its turn": {
 			Host{Service: "k3s", State: "activating", LastError: logTime + `level=info msg="Waiting for other members to finish joining etcd cluster: too many learner members"`},
 			verdict{"The last error of K3s is: Waiting for other members", false},
