@@ -10,9 +10,13 @@ nearest_directory() {
 	if [ -d "$1/" ]; then echo "$1/"; else nearest_directory "${1%/*}"; fi
 }
 
+# create_probe PATH prints a new file in the nearest directory. Its name is unique, because two commands can check a host at once.
+create_probe() {
+	mktemp "$(nearest_directory "$1").capk3s-probe.XXXXXX"
+}
+
 is_writable() {
-	probe=$(nearest_directory "$1").capk3s-probe
-	touch "$probe" 2>/dev/null && rm "$probe"
+	probe=$(create_probe "$1" 2>/dev/null) && rm "$probe"
 }
 
 # require_writable DIRECTORY REMEDY
@@ -66,7 +70,7 @@ require_writable_units() {
 
 # K3s unpacks its programs into the data directory.
 require_executable_data() {
-	probe=$(nearest_directory "$data").capk3s-probe
+	probe=$(create_probe "$data")
 	echo '#!/bin/sh' >"$probe"
 	chmod 700 "$probe"
 	status=0

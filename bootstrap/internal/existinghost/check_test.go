@@ -6,7 +6,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostscript"
 	"github.com/capk3s/capk3s/test/taskhost"
 )
 
@@ -114,6 +116,16 @@ func TestRender_NamesWhyAHostIsUnfitUnlessTheSpecAllowsIt(t *testing.T) {
 			assert.Empty(t, h.bootstrap(m, "own"))
 		})
 	}
+}
+
+// Two commands of "up" can check a host before one of them reserves it.
+func TestChecks_PassWhileADifferentCommandRunsThem(t *testing.T) {
+	t.Parallel()
+	h := newHost(t)
+	h.Write("/test/checks.sh", "machine=any\n"+settings(sshMachine())+hostscript.Common+hostscript.Preflight+Checks(&bootstrapv1.KThreesConfigSpec{}, sshMachine()))
+	h.Tool("rm", `[ -n "${nested:-}" ] || nested=true sh /test/checks.sh >>/test/nested.log || echo failed >>/test/nested.log; exec /bin/rm "$@"`)
+	assert.Empty(t, h.sh("sh /test/checks.sh"))
+	assert.NotContains(t, h.Read("/test/nested.log"), "failed")
 }
 
 func TestRender_RunsKubeVIPOnlyForAnUnusedAddress(t *testing.T) {
