@@ -12,12 +12,14 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/capk3s/capk3s/test/powercut"
 	"github.com/capk3s/capk3s/test/programs"
 )
 
@@ -37,7 +39,8 @@ const (
 	Properties = "/test/properties/"
 )
 
-// Shells lists the programs that distributions use as /bin/sh. BusyBox also replaces the utilities.
+// Shells lists the programs that distributions use as /bin/sh. BusyBox also replaces the utilities, and only those if it is
+// the build of busybox-static.
 var Shells = []string{"dash", "bash", "busybox"}
 
 // busyboxUtilities are the programs that the shell "busybox" replaces.
@@ -60,6 +63,8 @@ type Host struct {
 	root string
 	// create returns a new host of the same kind.
 	create func() *Host
+	// disk has the directories in diskDirs during LostWrites, and is otherwise nil.
+	disk *powercut.Disk
 }
 
 // New returns a server on which K3s runs with the password "old".
@@ -105,12 +110,19 @@ func ExecStart(arguments string) string {
 
 // Exec runs a command as root on the host. It is a nodetask.Shell.
 func (h *Host) Exec(ctx context.Context, command []string, stdin io.Reader, stdout, stderr io.Writer) error {
-	args := []string{"--unshare-user", "--uid", "0", "--gid", "0", "--unshare-pid", "--die-with-parent", "--dev", "/dev", "--proc", "/proc", "--tmpfs", "/tmp"}
+	args := strings.Fields("bwrap --unshare-user --uid 0 --gid 0 --unshare-pid --unshare-net --die-with-parent --dev /dev --proc /proc --tmpfs /tmp")
+	if h.disk != nil {
+		args = append(h.disk.Enter(), args...)
+	}
 	for _, dir := range []string{"/usr", "/bin", "/sbin", "/lib", "/lib64"} {
 		args = append(args, "--ro-bind-try", dir, dir)
 	}
 	for _, dir := range []string{"/etc", "/var", "/run", "/test"} {
-		args = append(args, "--bind", h.Path(dir), dir)
+		source := h.Path(dir)
+		if h.isOnDisk(dir) {
+			source = h.disk.Source() + dir
+		}
+		args = append(args, "--bind", source, dir)
 	}
 	args = append(args, "--symlink", "null", "/dev/kmsg")
 	// The stand-ins come first in the PATH that the scripts set.
@@ -124,7 +136,7 @@ func (h *Host) Exec(ctx context.Context, command []string, stdin io.Reader, stdo
 	}
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	cmd := exec.CommandContext(ctx, "bwrap", append(append(append(args, h.Mounts...), "--chdir", "/", "--"), command...)...)
+	cmd := exec.CommandContext(ctx, args[0], slices.Concat(args[1:], h.Mounts, []string{"--chdir", "/", "--"}, command)...)
 	cmd.Env = []string{"PATH=/usr/local/sbin:/usr/local/bin:/usr/bin:/bin"}
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = stdin, stdout, stderr
 	return cmd.Run()
@@ -139,13 +151,26 @@ func shellMounts(name string) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	mounts := []string{"--ro-bind", program, shell}
-	if name == "busybox" {
-		for _, utility := range strings.Fields(busyboxUtilities) {
-			mounts = append(mounts, "--symlink", program, "/usr/local/bin/"+utility)
-		}
+	if name != "busybox" {
+		return []string{"--ro-bind", program, shell}, nil
+	}
+	var mounts []string
+	utilities := strings.Fields(busyboxUtilities)
+	if prefersOwnApplets(program) {
+		// Its shell would bypass the stand-ins, and so would its utilities that run commands.
+		utilities = slices.DeleteFunc(utilities, func(utility string) bool { return utility == "find" || utility == "timeout" })
+	} else {
+		mounts = []string{"--ro-bind", program, shell}
+	}
+	for _, utility := range utilities {
+		mounts = append(mounts, "--symlink", program, "/usr/local/bin/"+utility)
 	}
 	return mounts, nil
+}
+
+// prefersOwnApplets reports whether a BusyBox ignores PATH for its own programs, as that of the package busybox-static does.
+func prefersOwnApplets(busybox string) bool {
+	return exec.Command(busybox, "sh", "-c", "PATH=/nonexistent; date").Run() == nil
 }
 
 // Run runs a command that must succeed, and returns its output.
@@ -165,7 +190,16 @@ func (h *Host) Reboot() []string {
 }
 
 // Path returns the location of a path of the host outside the sandbox.
-func (h *Host) Path(path string) string { return filepath.Join(h.root, path) }
+func (h *Host) Path(path string) string {
+	if h.isOnDisk(path) {
+		return filepath.Join(h.disk.Dir(), path)
+	}
+	return filepath.Join(h.root, path)
+}
+
+func (h *Host) isOnDisk(path string) bool {
+	return h.disk != nil && slices.ContainsFunc(diskDirs, func(dir string) bool { return strings.HasPrefix(path+"/", dir+"/") })
+}
 
 // Write writes a file and creates its directory.
 func (h *Host) Write(path, content string) {
@@ -204,7 +238,7 @@ func (h *Host) Files(dirs ...string) map[string]string {
 			if err != nil || entry.IsDir() {
 				return err
 			}
-			path := strings.TrimPrefix(at, h.root)
+			path := filepath.Join(dir, strings.TrimPrefix(at, h.Path(dir)))
 			if entry.Type() == fs.ModeSymlink {
 				files[path], err = os.Readlink(at)
 			} else {

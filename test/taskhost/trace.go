@@ -4,7 +4,6 @@ import (
 	_ "embed"
 	"fmt"
 	"os"
-	"os/exec"
 	"path"
 	"path/filepath"
 	"slices"
@@ -12,6 +11,9 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/capk3s/capk3s/test/powercut"
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 //go:embed trace.sh
@@ -19,8 +21,15 @@ var traceScript []byte
 
 // PowerCuts calls run, and returns a host for each distinct state through which the given directories passed. A power cut can
 // leave only these states if every change is synced before the next one, which PowerCuts asserts.
-func (h *Host) PowerCuts(run func(), dirs ...string) []*Host {
+//
+// In the extended tier, it adds the states of [Host.LostWrites] if a disk is available. run must therefore be repeatable.
+func (h *Host) PowerCuts(run func(), dirs ...string) (hosts []*Host) {
 	h.t.Helper()
+	if tier.IsExtended() && powercut.Available() == nil {
+		for _, cut := range h.LostWrites(run, dirs...) {
+			hosts = append(hosts, cut.Host)
+		}
+	}
 	require.NoError(h.t, os.MkdirAll(h.Path("/test/states"), 0o755))
 	for _, name := range []string{"sync", "mv", "rm"} {
 		h.Remove("/test/bin/" + name)
@@ -31,7 +40,6 @@ func (h *Host) PowerCuts(run func(), dirs ...string) []*Host {
 
 	copies, err := filepath.Glob(h.Path("/test/states/*"))
 	require.NoError(h.t, err)
-	var hosts []*Host
 	seen := map[string]bool{}
 	for _, dir := range copies {
 		state := fmt.Sprint((&Host{t: h.t, root: dir}).Files(dirs...))
@@ -39,12 +47,7 @@ func (h *Host) PowerCuts(run func(), dirs ...string) []*Host {
 			continue
 		}
 		seen[state] = true
-		host := h.create()
-		host.Remove("/etc")
-		host.Remove("/var")
-		host.Write(Datastore, h.Read(Datastore))
-		require.NoError(h.t, exec.Command("mv", dir+"/etc", dir+"/var", host.root).Run())
-		hosts = append(hosts, host)
+		hosts = append(hosts, h.withDisk(dir))
 	}
 	return hosts
 }

@@ -12,6 +12,7 @@ import (
 func NewUnused(t *testing.T) *Host {
 	t.Helper()
 	h := New(t)
+	h.create = func() *Host { return NewUnused(t) }
 	for _, path := range []string{"/etc/rancher", "/var/lib/rancher", "/etc/systemd/system/k3s.service", "/etc/systemd/system/k3s.service.d"} {
 		h.Remove(path)
 	}

@@ -13,7 +13,10 @@ const representativeVariable = "CAPK3S_REPRESENTATIVE"
 // server or binary. A cheaper test must cover the main path.
 func Extended(t *testing.T) {
 	t.Helper()
-	if os.Getenv(representativeVariable) != "" {
+	if !IsExtended() {
 		t.Skip(`"make test EXTENDED=1" runs it`)
 	}
 }
+
+// IsExtended reports whether the tests of [Extended] run.
+func IsExtended() bool { return os.Getenv(representativeVariable) == "" }

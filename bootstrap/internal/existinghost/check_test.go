@@ -27,7 +27,7 @@ func onOverlay(h host, m *bootdata.Machine) {
 // withoutModule gives a host a modular kernel that lacks one module. The message is that of kmod 30.
 func withoutModule(name string) func(host, *bootdata.Machine) {
 	return func(h host, _ *bootdata.Machine) {
-		h.Mounts = []string{"--unshare-net", "--dir", "/sys/module"}
+		h.Mounts = []string{"--dir", "/sys/module"}
 		h.Write("/test/modules/modules.dep", "")
 		h.Tool("lsmod", "")
 		h.Tool("systemd-detect-virt", "exit 1")
@@ -40,7 +40,7 @@ func TestRender_NamesWhyAHostIsUnfitUnlessTheSpecAllowsIt(t *testing.T) {
 	type change = func(host, *bootdata.Machine)
 	command := func(text string) change { return func(_ host, m *bootdata.Machine) { m.PreCommands = []string{text} } }
 	mounts := func(arguments ...string) change {
-		return func(h host, _ *bootdata.Machine) { h.Mounts = append([]string{"--unshare-net"}, arguments...) }
+		return func(h host, _ *bootdata.Machine) { h.Mounts = arguments }
 	}
 	setting := func(name, value string) change { return func(_ host, m *bootdata.Machine) { m.Config[name] = value } }
 	for name, tc := range map[string]struct {

@@ -224,5 +224,5 @@ done; done
 // useRealNetwork gives each later command an empty network, and the real programs for it.
 func (h host) useRealNetwork() {
 	h.Remove("/test/bin/ip")
-	h.Mounts = []string{"--unshare-net", "--cap-add", "ALL", "--ro-bind-try", "/etc/alternatives", "/etc/alternatives"}
+	h.Mounts = []string{"--cap-add", "ALL", "--ro-bind-try", "/etc/alternatives", "/etc/alternatives"}
 }

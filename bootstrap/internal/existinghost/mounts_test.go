@@ -46,7 +46,7 @@ func eachInstaller(t *testing.T, test func(*testing.T, host)) {
 }
 
 func (h host) allowMounts() {
-	h.Mounts = []string{"--unshare-net", "--cap-add", "CAP_SYS_ADMIN"}
+	h.Mounts = []string{"--cap-add", "CAP_SYS_ADMIN"}
 	h.Write(share+"/file", "data")
 }
 

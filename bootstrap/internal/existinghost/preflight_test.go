@@ -66,7 +66,7 @@ ip address add 192.0.2.11/24 dev eth0; ip address add 198.51.100.11/24 dev eth1;
 ip link add wg0 up type veth peer wg1; ip link set wg1 up; ip route add 192.0.0.0/5 dev wg0
 `
 	h := newHost(t)
-	h.Mounts = []string{"--unshare-net", "--cap-add", "CAP_NET_ADMIN"}
+	h.Mounts = []string{"--cap-add", "CAP_NET_ADMIN"}
 	for endpoint, want := range map[string]string{
 		"198.51.100.10": "flannelIface.* to eth1", "198.51.100.11": "to eth1", "192.0.2.10": "^$", "203.0.113.1": "^$", "": "^$",
 	} {

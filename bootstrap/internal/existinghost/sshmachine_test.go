@@ -24,10 +24,6 @@ func (h host) bootstrap(m bootdata.Machine, claim string) string {
 	require.NoError(h.t, err)
 	h.Write(state+"/machine", claim)
 	h.Write(state+"/owner", "default/m")
-	// The result must not depend on the ports and the cgroups of this computer.
-	if len(h.Mounts) == 0 {
-		h.Mounts = []string{"--unshare-net"}
-	}
 	h.Write("/run/cluster-api-k3s/script", "machine=own host_settings='node-name: a'\n"+string(data))
 	return h.sh("sh /run/cluster-api-k3s/script")
 }

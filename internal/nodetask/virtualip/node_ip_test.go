@@ -88,7 +88,7 @@ func TestNodeIP_IsTheAddressThatK3sWouldChooseWithoutTheVirtualIP(t *testing.T) 
 			t.Parallel()
 			for _, shell := range taskhost.Shells {
 				h := taskhost.New(t)
-				h.Shell, h.Mounts = shell, []string{"--unshare-net", "--cap-add", "ALL", "--ro-bind-try", "/etc/alternatives", "/etc/alternatives"}
+				h.Shell, h.Mounts = shell, []string{"--cap-add", "ALL", "--ro-bind-try", "/etc/alternatives", "/etc/alternatives"}
 				if shell == "busybox" {
 					busybox, err := exec.LookPath(shell)
 					require.NoError(t, err)

@@ -138,7 +138,7 @@ func (s *site) write(name, content string) {
 
 func (s *site) addHost(n int, hostKey sshserver.Key) {
 	h := taskhost.NewUnused(s.t)
-	h.Mounts = []string{"--unshare-net", "--cap-add", "CAP_SYS_ADMIN", "--setenv", "HOME", "/var/home"}
+	h.Mounts = []string{"--cap-add", "CAP_SYS_ADMIN", "--setenv", "HOME", "/var/home"}
 	h.Mounts = append(h.Mounts, "--setenv", "SSH_CONNECTION", fmt.Sprintf("192.0.2.1 50000 192.0.2.1%d 22", n))
 	// The sandbox cannot run systemd-run, and its jobs end with their session, which must therefore wait for them.
 	h.Remove("/run/systemd")

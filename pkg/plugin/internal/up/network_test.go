@@ -25,7 +25,7 @@ func TestProbePorts_TellsAClosedPortFromAFilteredOne(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s := &site{network: &network{hosts: []*taskhost.Host{taskhost.NewUnused(t)}}}
-			s.hosts[0].Mounts = []string{"--unshare-net"}
+			s.hosts[0].Mounts = nil
 			s.useLAN(`outside iptables -A INPUT -p tcp --dport 2379 -j DROP
 outside iptables -A INPUT -p tcp --dport 2380 -j REJECT --reject-with icmp-host-prohibited`)
 			probes := "192.0.2.50 22 192.0.2.50 6443 192.0.2.50 2379 192.0.2.50 2380 192.0.2.99 6443 2001:db8::1 6443"
