@@ -251,12 +251,24 @@ boot_prepare() {
 		restorecon "$(command -v "${INSTALL_K3S_BIN_DIR:+$INSTALL_K3S_BIN_DIR/}k3s")" || true
 }
 
+# K3s does not sync the programs that it unpacks, and unpacks them again only if their directory is missing.
+boot_repair() {
+	boot_file=$(readlink "$boot_data/data/current") && command -v sha256sum >/dev/null || return 0
+	boot_file=$boot_data/data/${boot_file##*/}
+	[ -e "$boot_file/bin/.sha256sums" ] && ! (cd "$boot_file/bin" && sha256sum -c .sha256sums) >/dev/null 2>&1 || return 0
+	! boot_has_systemd || systemctl stop "$boot_service"
+	rm -rf "$boot_file"
+}
+
 # The installation is not repeated after a reboot once K3s has started, because a server then has data. The installed files
 # are synced first, so that they survive a power failure.
 if [ ! -e "$boot_dir/started" ]; then
 	boot_prepare
 	sync
 	: >"$boot_dir/started"
+	sync
+else
+	boot_repair
 fi
 boot_start || boot_fail "$boot_service could not be started"
 boot_try=0
@@ -292,7 +304,10 @@ if [ -e "$boot_again" ]; then
 	printf '#!/bin/sh\n[ "$(cat %s)" != "%s" ] || { mkdir -p %s && echo success >%s; }\n' \
 		"$boot_instance" "$(cat "$boot_instance")" "${boot_sentinel%/*}" "$boot_sentinel" >"$boot_again"
 fi
-rm -rf "${boot_dir:?}"/*
+# Until this marker exists, a power failure must leave the files with which the bootstrap resumes.
+sync
 : >"$boot_dir/done"
+find "$boot_dir" -mindepth 1 -maxdepth 1 ! -name done -exec rm -rf {} +
+sync
 boot_state=done
 boot_say "this machine is a K3s $boot_role"

@@ -206,7 +206,7 @@ done >>/root/synced; echo >>/root/synced`)
 	c.Write("/var/lib/cloud/scripts/per-boot/other", "", 0o700)
 	log, err := bootstrap(t, c, m)
 	require.NoError(t, err, log)
-	require.Equal(t, "k3s-bootstrap\n\nk3s-bootstrap\ninstalled\n\n", c.Read("/root/synced"))
+	require.Equal(t, []string{"k3s-bootstrap", "k3s-bootstrap\ninstalled", "k3s-bootstrap\ninstalled\nstarted"}, strings.Split(c.Read("/root/synced"), "\n\n")[:3])
 }
 
 func TestScript_BeginsNoSecondCluster(t *testing.T) {

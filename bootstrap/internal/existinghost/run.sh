@@ -13,24 +13,33 @@ note_virtual_ip() {
 }
 
 # write_file NUMBER PATH MODE OWNER replace|append cat|gunzip BASE64. With an empty MODE, an existing file keeps its mode.
+# A file's record reaches the disk before the file changes. Until all files have reached it, each attempt writes them again.
 write_file() {
 	record=$state/files/$1
-	[ ! -e "$state/written" ] && [ ! -e "$record/written" ] || return 0
+	[ ! -e "$state/written" ] || return 0
 	mkdir -p "$record" "${2%/*}/" || true
 	[ -w "$2" ] || [ -w "${2%/*}/" ] || fail "the file $2 cannot be written. Make its directory writable, or correct the path in the spec"
-	if [ ! -e "$record/path" ]; then
-		[ ! -e "$2" ] || cp -p "$2" "$record/previous"
+	if [ ! -s "$record/path" ]; then
+		if [ -e "$2" ]; then
+			cp -p "$2" "$record/previous"
+			file_content "$5" "$6" "$7" >"$record/written"
+			sync "$record/previous" "$record/written"
+		fi
 		printf %s "$2" >"$record/path"
+		sync "$record/path"
 	fi
 	[ -z "$3" ] || (umask 077 && : >>"$2" && chmod "$3" "$2")
-	{
-		[ "$5" = replace ] || [ ! -e "$record/previous" ] || cat "$record/previous"
-		printf %s "$7" | base64 -d | "$6"
-	} >"$2"
+	# An append does not truncate the file, because the host may need it to boot.
+	if [ "$5" = append ]; then file_content "$5" "$6" "$7" 1<>"$2"; else file_content "$5" "$6" "$7" >"$2"; fi
 	[ -z "$4" ] || chown -- "$4" "$2"
 	# chown clears the setuid bit.
 	[ -z "$3" ] || chmod "$3" "$2"
-	cp "$2" "$record/written"
+}
+
+# file_content replace|append cat|gunzip BASE64 prints the complete file of $record.
+file_content() {
+	[ "$1" = replace ] || [ ! -e "$record/previous" ] || cat "$record/previous"
+	printf %s "$3" | base64 -d | "$2"
 }
 
 # bypass_proxy HOSTS adds exceptions to the host's own proxy, which K3s' install script copies into the service.
@@ -52,10 +61,6 @@ bootstrap() {
 	[ -e "$state/written" ] || write_host_settings
 	sync
 	: >"$state/written"
-	# A file that the bootstrap created needs no copy, which would keep a token after its rotation.
-	for record in "$state"/files/*; do
-		[ -e "$record/previous" ] || rm -f "$record/written"
-	done
 	if [ -e /etc/cluster-api/k3s/done ]; then
 		mkdir -p "${sentinel%/*}"
 		echo success >"$sentinel"

@@ -114,9 +114,10 @@ restore_links() {
 	done <"$state/links"
 }
 
+touch "$state/links"
 for directory in $cleaned; do
-	[ ! -L "$directory" ] || [ ! -d "$directory" ] || printf '%s %s\n' "$directory" "$(readlink -f "$directory")"
-done >>"$state/links"
+	[ ! -L "$directory" ] || [ ! -d "$directory" ] || add_durably links "$directory $(readlink -f "$directory")" "$state"
+done
 restore_links
 
 # A claim from before v0.9.0 has no list.
@@ -147,6 +148,7 @@ for name in k3s-killall.sh k3s-uninstall.sh k3s-agent-uninstall.sh; do
 		restore_links
 	done
 done
+remove_unfinished_installation
 [ -z "$(first_service)" ] || fail "K3s was not uninstalled: $(first_service) still exists. Stop and remove that service, and run: sh $state/cleanup.sh --force"
 
 # The uninstall script kills kube-vip, which then cannot release its address.
@@ -156,13 +158,20 @@ if [ -e "$state/virtual-ip" ]; then
 	done
 fi
 
+# has_lost_write reports whether a power failure has left $path empty, or with zeros in place of the appended text.
+has_lost_write() {
+	[ ! -s "$path" ] || tr -d '\000' <"$path" | cmp -s - "$record/previous"
+}
+
 # A file that existed before is restored, unless it was edited after the bootstrap.
 for record in $(find "$state/files" -mindepth 1 -maxdepth 1 | sort -r); do
 	[ -s "$record/path" ] || continue
 	path=$(cat "$record/path")
 	if [ ! -e "$record/previous" ]; then
 		rm -f "$path"
-	elif { [ ! -e "$record/written" ] && [ -e "$path" ]; } || cmp -s "$record/written" "$path"; then
+	elif [ ! -e "$path" ]; then
+		continue
+	elif [ ! -e "$record/written" ] || cmp -s "$record/written" "$path" || has_lost_write; then
 		cp -p "$record/previous" "$path"
 	fi
 done

@@ -6,7 +6,7 @@
 #   owner          for a KThreesSSHMachine, whose claim is its provider ID: its name
 #   addresses      for a KThreesSSHMachine: the host's addresses before the claim
 #   settings       for a KThreesSSHMachine: $data, $bin and $endpoint, once the bootstrap has begun
-#   files/N        a file that the bootstrap writes: its path, and its content before (previous) and after (written)
+#   files/N        a file that the bootstrap writes: its path and, if it existed, its content before (previous) and after (written)
 #   written        exists once all files are written
 #   mounts         the mounts that the host had before the claim
 #   existing       the files that the host had before the claim, in the places that it shares with K3s
@@ -89,6 +89,11 @@ write_durably() {
 	sync
 	mv "${3:-$state}/$1.new" "${3:-$state}/$1"
 	sync
+}
+
+# add_durably NAME LINE DIRECTORY adds a line to a file, unless it is there. After a power failure, an appended line can consist of zeros.
+add_durably() {
+	grep -qsxF "$2" "$3/$1" || write_durably "$1" "$(cat "$3/$1" 2>/dev/null || true; printf '%s\n' "$2")" "$3"
 }
 
 # first_file PATH... prints one of the files at or below the paths, or nothing.

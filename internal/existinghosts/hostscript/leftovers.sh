@@ -5,8 +5,7 @@ save_existing_files() {
 	grep -v -e '^/var/log/' -e '^$' "$state/existing" | while read -r path; do
 		if { [ -e "$path" ] || [ -L "$path" ]; } && [ ! -e "$state/saved$path" ] && [ ! -L "$state/saved$path" ]; then
 			mkdir -p "$state/saved${path%/*}"
-			cp -a "$path" "$state/saving"
-			mv "$state/saving" "$state/saved$path"
+			copy_through "$state/saving" "$path" "$state/saved$path"
 		fi
 	done
 	sync
@@ -17,7 +16,30 @@ restore_existing_files() {
 	find "$state/saved" ! -type d | while read -r copy; do
 		path=${copy#"$state/saved"}
 		mkdir -p "${path%/*}"
-		[ -e "$path" ] || [ -L "$path" ] || cp -a "$copy" "$path"
+		[ -e "$path" ] || [ -L "$path" ] || copy_through "$path.capk3s-new" "$copy" "$path"
+	done
+}
+
+# copy_through TEMPORARY FROM TO copies a file or a link. After a power failure, the copy is complete or missing.
+copy_through() {
+	rm -f "$1"
+	cp -a "$2" "$1"
+	[ -L "$1" ] || sync "$1"
+	mv "$1" "$3"
+}
+
+# remove_unfinished_installation takes the place of K3s' scripts, which a power failure during the installation leaves empty or missing.
+remove_unfinished_installation() {
+	[ -e /etc/cluster-api/k3s/disabled ] && [ ! -e /etc/cluster-api/k3s/started ] && [ ! -e /etc/cluster-api/k3s/done ] || return 0
+	for service in k3s k3s-agent; do
+		rm -f "$units/$service.service" "$units/$service.service.env" "$units"/*.wants/$service.service /etc/init.d/$service /etc/runlevels/*/$service
+	done
+	for directory in "$bin" /opt/bin; do
+		for name in $shared_programs; do
+			[ "$(readlink "$directory/$name")" != k3s ] || rm "$directory/$name"
+		done
+		# The directory can be read-only.
+		rm -f "$directory/k3s" "$directory/k3s-killall.sh" "$directory/k3s-uninstall.sh" "$directory/k3s-agent-uninstall.sh" 2>/dev/null || true
 	done
 }
 
@@ -120,6 +142,7 @@ record_updated_file() {
 		record=$state/files/update-interrupted-${entry##*/}
 		mkdir -p "$record"
 		[ ! -e "$stem.capk3s-previous" ] || cp -p "$stem.capk3s-previous" "$record/previous"
+		sync
 		printf %s "$path" >"$record/path"
 	fi
 	[ ! -e "$record/previous" ] || cp "$path" "$record/written"
