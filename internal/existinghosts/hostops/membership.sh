@@ -55,7 +55,7 @@ assign() {
 record_key() {
 	lock_membership
 	(umask 077 && mkdir -p "$own")
-	grep -qsxF "$1 $2" "$own/keys" || write_durably keys "$(cat "$own/keys" 2>/dev/null || true; echo "$1 $2")" "$own"
+	add_durably keys "$1 $2" "$own"
 }
 
 # forget_keys KEY...
@@ -86,7 +86,8 @@ authorize() {
 	! grep -qsF "$1" "$file" || return 0
 	umask 077
 	mkdir -p ~/.ssh
-	[ -z "$(tail -c 1 "$file" 2>/dev/null)" ] || echo >>"$file"
+	# After a power failure, the file can end with zeros, behind which sshd would not see the key.
+	[ ! -s "$file" ] || [ "$(tail -c 1 "$file" | wc -l)" -eq 1 ] || echo >>"$file"
 	echo "no-agent-forwarding,no-port-forwarding,no-pty,no-X11-forwarding $1 capk3s:$2" >>"$file"
 	sync
 	report changed
@@ -99,7 +100,8 @@ revoke() {
 		grep -qsF "$key capk3s:" ~/.ssh/authorized_keys || continue
 		file=$(readlink -f ~/.ssh/authorized_keys)
 		cp -p "$file" "$file.capk3s" || fail "the key could not be removed from $file. Check that its disk is writable"
-		grep -vF "$key capk3s:" "$file" >"$file.capk3s" || [ $? = 1 ] || fail "the key could not be removed from $file. Check that its disk has free space"
+		# Without -a, GNU grep prints no line of a file that a power failure has left with zeros.
+		grep -avF "$key capk3s:" "$file" >"$file.capk3s" || [ $? = 1 ] || fail "the key could not be removed from $file. Check that its disk has free space"
 		sync
 		mv "$file.capk3s" "$file"
 		sync

@@ -21,8 +21,7 @@ begin_attempt() {
 	lock
 	[ ! -e "$previous/restoring" ] || fail "a cancellation was interrupted on the host. Finish it with --cancel-recovery"
 	[ -e "$attempts" ] || [ ! -e "$previous" ] || fail "the host still has the data from before an earlier recovery"
-	grep -qsxF "$machine" "$attempts" || echo "$machine" >>"$attempts"
-	sync
+	add_durably attempts "$machine" "${attempts%/*}"
 }
 
 # end_attempts records that the recovery has worked. It can no longer be canceled.
@@ -90,8 +89,7 @@ has_mount() {
 # The cleanup leaves them alone too, unless they have the state of K3s.
 move_aside() (
 	kept=$1/$kept_name
-	grep -qsxF "$(escape "$kept")" "$previous/kept" || escape "$kept" >>"$previous/kept"
-	sync
+	add_durably kept "$(escape "$kept")" "$previous"
 	[ -d "$kept" ] || mkdir -m 700 "$kept"
 	for entry in "$1"/* "$1"/.[!.]* "$1"/..?*; do
 		relative=$2/${entry##*/}

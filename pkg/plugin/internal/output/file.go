@@ -52,9 +52,23 @@ func writeAside(name string, write func(*os.File) error, publish func(from, to s
 	if err := publish(file.Name(), name); err != nil {
 		return err
 	}
+	syncDirectoryOf(name)
+	return nil
+}
+
+// RenameFile is like [os.Rename] within one directory. The new name is on the disk when it returns.
+func RenameFile(from, to string) error {
+	if err := os.Rename(from, to); err != nil {
+		return err
+	}
+	syncDirectoryOf(to)
+	return nil
+}
+
+// syncDirectoryOf ignores errors, because not every system can sync a directory.
+func syncDirectoryOf(name string) {
 	if directory, err := os.Open(filepath.Dir(name)); err == nil {
 		defer directory.Close()
-		_ = directory.Sync() // Not every system can sync a directory.
+		_ = directory.Sync()
 	}
-	return nil
 }

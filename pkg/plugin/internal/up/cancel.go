@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"slices"
 	"strings"
 
@@ -14,6 +13,7 @@ import (
 
 	"github.com/capk3s/capk3s/internal/existinghosts/claim"
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
 )
 
 func (r *run) cancelCommand() string { return "clusterctl k3s up " + r.name + " --cancel-recovery" }
@@ -217,7 +217,7 @@ func (r *run) retireBackups(context.Context) error {
 	result := r.outcome.(*canceled)
 	r.releaseEndpoint(r.blueprint)
 	for _, b := range r.attempts {
-		if err := os.Rename(b.file, b.file+canceledSuffix); err != nil {
+		if err := output.RenameFile(b.file, b.file+canceledSuffix); err != nil {
 			return fmt.Errorf("retiring the recovery's backup: %w", err)
 		}
 		result.Retired = append(result.Retired, b.file+canceledSuffix)

@@ -136,12 +136,14 @@ install_import() {
 		for image in $own/images/*.tar.gz; do
 			link=\$data/agent/images/capk3s-\${image##*/}
 			[ ! -e "\$link" ] || continue
-			ln "\$image" "\$link" 2>/dev/null || { cp "\$image" "\$data/agent/image.part" && mv "\$data/agent/image.part" "\$link"; }
+			ln "\$image" "\$link" 2>/dev/null || { cp "\$image" "\$data/agent/image.part" && sync && mv "\$data/agent/image.part" "\$link"; }
 		done
 	END
+	sync
 	mv "$own/import.new" "$own/import.sh"
 	# A bootstrap that is still running may have passed its own import.
 	[ -z "$(ls -A /etc/cluster-api/k3s 2>/dev/null)" ] || [ ! -e "$state/settings" ] || sh "$own/import.sh"
+	sync
 }
 
 # find_image PATH reports whether K3s has an image, or gets it with the next bootstrap. It changes nothing.
@@ -185,6 +187,8 @@ stop_k3s() {
 	has_claim "$1" || return 0
 	read_settings
 	each_service stop_unit stop_script
+	# After a power failure, the server would otherwise start beside its successor.
+	sync
 	# shellcheck disable=SC2231 # The argument is a pattern.
 	for pod in /var/log/pods/$2_*; do
 		[ -e "$pod" ] || continue
@@ -205,6 +209,7 @@ stop_k3s() {
 start_k3s() {
 	has_claim "$1" || return 0
 	each_service start_unit start_script
+	sync
 	# A node task that was interrupted would otherwise wait for the next boot.
 	! systemctl --quiet is-enabled capk3s-task.service 2>/dev/null || systemctl start --no-block capk3s-task.service || true
 }
@@ -236,4 +241,5 @@ check_restore() {
 # end_recovery DROP-IN
 end_recovery() {
 	rm -f "$1" "$own"/snapshot-*
+	sync
 }

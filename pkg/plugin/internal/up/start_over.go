@@ -50,7 +50,7 @@ func (r *run) retireRemovedAttempt(context.Context) error {
 		{r.kubeconfigFile(), strings.TrimSuffix(backup, backupSuffix) + ".kubeconfig" + canceledSuffix},
 		{backup, backup + canceledSuffix},
 	} {
-		if err := os.Rename(rename[0], rename[1]); err != nil && !os.IsNotExist(err) {
+		if err := output.RenameFile(rename[0], rename[1]); err != nil && !os.IsNotExist(err) {
 			return fmt.Errorf("renaming a file of the removed cluster: %w", err)
 		}
 	}
