@@ -134,8 +134,13 @@ await_health() {
 		if $2 && [ "$restarted" -ge "$crash_loop_restarts" ]; then
 			unhealthy "exited $restarted times in a row${last_exit:+ ($last_exit)}"
 		fi
-		[ $((now - begin)) -lt "$timeout" ] ||
-			unhealthy "was not healthy after $timeout seconds: $problem${last_exit:+, and it last ended with $last_exit}"
+		[ $((now - begin)) -ge "$timeout" ] || continue
+		if [ -n "$last_exit" ]; then
+			problem="$problem, and it last ended with $last_exit"
+		elif [ "$(phase)" = trying-next ]; then
+			problem="$problem. K3s did not exit. If the host is only slow, raise timeoutSeconds"
+		fi
+		unhealthy "was not healthy after $timeout seconds: $problem"
 	done
 }
 

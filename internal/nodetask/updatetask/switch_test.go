@@ -46,15 +46,15 @@ func TestSwitch_HidesTheVersionsOfAStaticPodAndRollsBackUnlessItIsReady(t *testi
 
 func TestSwitch_RollsBackIfK3sIsNotHealthy(t *testing.T) {
 	t.Parallel()
-	const late = "was not healthy after 70 seconds: "
+	const late, slow = "was not healthy after 70 seconds: ", ". K3s did not exit. If the host is only slow, raise timeoutSeconds"
 	for defect, cause := range map[string]string{
 		"exits":          "exited 5 times in a row (exit status 1)",
 		"crashes":        "exited 5 times in a row (signal 11)",
-		"hangs":          late + "k3s.service is not active",
+		"hangs":          late + "k3s.service is not active" + slow,
 		"exits-later":    late + "it did not keep running for 30 seconds, and it last ended with exit status 0",
-		"api-not-ready":  late + "the API server is not ready",
-		"node-not-ready": late + "Node node-1 is not ready",
-		"no-kubelet":     late + "Node node-1 does not report version " + nextVersion,
+		"api-not-ready":  late + "the API server is not ready" + slow,
+		"node-not-ready": late + "Node node-1 is not ready" + slow,
+		"no-kubelet":     late + "Node node-1 does not report version " + nextVersion + slow,
 	} {
 		t.Run(defect, func(t *testing.T) {
 			t.Parallel()
