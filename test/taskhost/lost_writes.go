@@ -78,6 +78,8 @@ func (h *Host) runOnDisk(run func(), moment powercut.Moment) (states []diskState
 		h.Remove("/test/bin/" + name)
 		require.NoError(h.t, os.WriteFile(h.Path("/test/bin/"+name), stepScript, 0o755))
 	}
+	// The disk is smaller than the free space that an update requires.
+	h.Tool("stat", `[ "$1" != -f ] || set -- -f -c "$3" /test; exec /usr/bin/stat "$@"`)
 	cut := func(step string, isLast bool) error {
 		dir, err := disk.Cut(moment)
 		states = append(states, diskState{dir: dir, step: step, isLast: isLast})

@@ -29,6 +29,8 @@ open_datastore() {
 		echo "$version" >$data/server/cred/passwd
 	fi
 	grep -Fqx "$version" $data/server/db/etcd/data || echo "$version" >>$data/server/db/etcd/data || true
+	# Unlike K3s itself, etcd syncs its writes.
+	sync $data/server/db/etcd/data
 }
 
 # run ROLE prints what becomes of the process, and updates the Node.
