@@ -1,6 +1,6 @@
 #!/bin/sh
 # Downloads optional inputs of "make test-real" from their projects' releases: download-inputs.sh DIRECTORY
-# It needs docker, curl and helm, and installs the package docker-registry. See test/README.md.
+# It needs docker, curl and helm, and installs the packages docker-registry and mariadb-server. See test/README.md.
 set -eu
 kube_vip=v1.2.3
 local_path=v0.0.37
@@ -26,4 +26,4 @@ done
 curl -fsSL --retry 3 --remote-name https://github.com/cert-manager/cert-manager/releases/download/$cert_manager/cert-manager.yaml
 helm pull oci://quay.io/jetstack/charts/cert-manager --version $cert_manager --untar
 sudo apt-get update
-sudo apt-get install --yes docker-registry
+sudo apt-get install --yes docker-registry mariadb-server

@@ -96,6 +96,28 @@ jobs:
     - run: sudo make deps
     - run: make test-capi-specs
 
+  arm64:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    steps:
+    - uses: actions/checkout@v6
+      with: {fetch-depth: 0} # The plugins' tests read the released commits.
+    - uses: actions/setup-go@v6
+      with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
+    - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+    - run: sudo make deps && sudo test/binaries/deps.sh arm64
+    - run: make test-arm64
+
+  # The other jobs skip the power cuts that lose writes, because a loop device needs root.
+  lost-writes:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+    - uses: actions/checkout@v6
+    - uses: actions/setup-go@v6
+      with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
+    - run: sudo make test-power-cuts PATH="$PATH"
+
   released-k3s:
     runs-on: ubuntu-24.04
     timeout-minutes: 360
@@ -125,7 +147,7 @@ jobs:
       matrix:
         group: [quick-start, class, rotations, failures|held, in-place, own-host|cloud-init, datastore, takeover|hosted|hosted-three, readme|settings|keys,
           ssh-one|ssh, ssh-recovery, virtual-ip, nat, site-one, site-three, site-repair, first-cluster, up-one, up-three, up-runbooks, up-dead-host, up-previous, up-stall,
-          up-networks, up-cni, up-offline, faults]
+          up-networks, up-cni, up-offline, vm, faults]
     env: {INPUTS: /var/tmp/inputs}
     steps:
     - uses: actions/checkout@v6
@@ -137,8 +159,10 @@ jobs:
     - run: .github/download-inputs.sh "$INPUTS"
       if: matrix.group != 'faults'
     - run: >-
-        sudo make test-real PATH="$PATH" GROUP='${{ matrix.group }}'
+        sudo make test-real PATH="$PATH" GROUP='${{ matrix.group }}' ALL_INPUTS=1
         KUBE_VIP_DIR="$INPUTS" LOCAL_PATH_DIR="$INPUTS" COREDNS_DIR="$INPUTS" CERT_MANAGER_DIR="$INPUTS" CERT_MANAGER_CHART="$INPUTS/cert-manager"
-      if: matrix.group != 'faults'
+      if: matrix.group != 'faults' && matrix.group != 'vm'
+    - run: sudo make test-vm PATH="$PATH" ALL_INPUTS=1 LOCAL_PATH_DIR="$INPUTS" COREDNS_DIR="$INPUTS" CERT_MANAGER_DIR="$INPUTS"
+      if: matrix.group == 'vm'
     - run: sudo make test-faults PATH="$PATH" SEED=0
       if: matrix.group == 'faults'

@@ -15,12 +15,13 @@ GROUP ?=
 # ONLINE=1 makes test-docker run test-real.
 ONLINE ?=
 
-# The stamp's name includes the checksum of debian.sh, so changing the script triggers a rebuild.
+# A stamp's name includes the checksum of its script, so changing the script triggers a rebuild.
 DEBIAN_STAMP := $(CAPK3S_CACHE)/docker/stamp-$(firstword $(shell cksum $(BINARIES)/debian.sh))
+VM_STAMP := $(CAPK3S_CACHE)/vm/stamp-$(firstword $(shell cksum $(BINARIES)/vm.sh))
 
-.PHONY: test-docker test-real test-faults bench-real docker-deps docker-binaries real-inputs
+.PHONY: test-docker test-real test-vm vm-deps test-faults bench-real docker-deps docker-binaries real-inputs
 # An ordinary user's PATH may lack the directories of iptables and ldconfig.
-test-docker test-real test-faults bench-real: export override PATH := $(PATH):/usr/sbin:/sbin
+test-docker test-real test-vm test-faults bench-real: export override PATH := $(PATH):/usr/sbin:/sbin
 
 # $(call docker_test,TIMEOUT,TESTS[,FLAGS])
 define docker_test
@@ -36,9 +37,13 @@ else
 test-docker: test-real
 endif
 
-test-real test-faults bench-real: export override K3S_DIR := $(abspath $(or $(K3S_DIR),$(DOWNLOADED_K3S)))
+test-real test-vm test-faults bench-real: export override K3S_DIR := $(abspath $(or $(K3S_DIR),$(DOWNLOADED_K3S)))
 test-real: $(if $(IS_ROOT),real-inputs) ## Run every feature on the docker provider with a real K3s, as root (K3S_DIR=, GROUP=)
 	$(call docker_test,5h,^TestReal$$/^($(or $(GROUP),.*))$$)
+
+# VM_ACCELERATOR=tcg emulates the processor although there is KVM, which gives a slow host.
+test-vm: $(if $(IS_ROOT),real-inputs $(VM_STAMP) vm-deps) ## Run one host's whole life in QEMU with a real K3s, as root (K3S_DIR=, VM_ACCELERATOR=)
+	$(call docker_test,4h,^TestVM$$)
 
 # OPS is the number of random rounds, and SEED=0 selects a random seed. GROUP selects scenarios and rounds, such as round-7_.*.
 OPS ?= 20
@@ -66,6 +71,13 @@ $(DOWNLOADED_K3S)/install.sh:
 
 $(DOWNLOADED_K3S)/%/k3s:
 	@hack/make/download-k3s.sh $(K3S_RELEASES)/$(subst +,%2B,$*) $@
+
+vm-deps:
+	@$(BINARIES)/deps.sh vm
+
+$(VM_STAMP): | docker-deps
+	@$(BINARIES)/vm.sh $(@D)
+	@rm -f $(@D)/stamp-* && touch $@
 
 docker-deps:
 	@$(BINARIES)/deps.sh docker

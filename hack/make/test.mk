@@ -39,7 +39,7 @@ govulncheck: $(GOVULNCHECK) ## Report the known vulnerabilities that the operato
 	$(GOVULNCHECK) -db $(VULNERABILITY_DB) . ./pkg/plugin/cmd/...
 
 SUITES := test-quick test-product test-repository test-integration test-harness test-smoke test-e2e-core test-e2e test-release test-fleet \
-	test-smoke-oldest test-upgrade test-docker test-real bench-real release-fixtures test-capi-specs test-faults conformance
+	test-smoke-oldest test-upgrade test-docker test-real test-vm test-arm64 test-power-cuts bench-real release-fixtures test-capi-specs test-faults conformance
 
 # Set KUBEBUILDER_ASSETS only for these targets, because binaries.mk uses its original value to decide what to build.
 $(SUITES) bench: export KUBEBUILDER_ASSETS := $(or $(KUBEBUILDER_ASSETS),$(BIN))
@@ -143,6 +143,19 @@ test-e2e: deps test-binaries pod-binaries ## Run all end-to-end tests (K3S_BINAR
 .PHONY: test-release
 test-release: deps test-binaries release-test-inputs ## Release the operator into a local registry, and run the commands of the quick start with it
 	$(GO_TEST_E2E) -count=1 -timeout 30m $(GO_TEST_FLAGS) ./test/quickstart
+
+.PHONY: test-power-cuts
+test-power-cuts: test-deps pinned-binaries ## Cut the power at each step of each script that changes a host, as root
+	$(if $(IS_ROOT),,$(error $@ needs root, because it mounts loop devices. Run: sudo make $@ PATH="$$PATH"))
+	go run ./test/envtest/cmd/share $(GO_TEST) -tags e2e -count=1 -run 'PowerCut|LostWrites|LosesWrites' \
+		./test/powercut ./bootstrap/internal/... ./internal/existinghosts/... ./internal/nodetask/... ./pkg/plugin/internal/output ./pkg/plugin/internal/up
+
+# The binaries that the plugins' tests build are for this computer, because no emulator is registered with its kernel.
+.PHONY: test-arm64
+test-arm64: deps test-binaries release-test-inputs ## Run the plugins' tests, and the quick start with the release's image, for arm64 under qemu-user
+	@$(BINARIES)/deps.sh arm64
+	go run ./test/envtest/cmd/share env GOARCH=arm64 $(GO_TEST) -count=1 -exec 'env -u GOARCH qemu-aarch64' ./pkg/plugin/...
+	EMULATED_ARCHITECTURE=arm64 $(GO_TEST_E2E) -count=1 -timeout 60m -run TestQuickStart/published $(GO_TEST_FLAGS) ./test/quickstart
 
 .PHONY: test-fleet
 test-fleet: deps test-binaries ## Check that idle clusters cause no writes, lasting connections or key generation

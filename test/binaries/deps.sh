@@ -1,5 +1,5 @@
 #!/bin/sh
-# Checks for the system binaries that a target needs: deps.sh demo|demo-hosted|test|docker|all.
+# Checks for the system binaries that a target needs: deps.sh demo|demo-hosted|test|docker|vm|arm64|all.
 # "all" is for the suites that need no root.
 # As root on a machine with apt, it installs the missing packages. Otherwise it prints the command that installs them.
 set -eu
@@ -17,9 +17,13 @@ demo*) ;;
 	needed="$needed openssl:openssl curl:curl wget:wget shellcheck:shellcheck busybox:busybox systemd-analyze:systemd"
 	# The plugin resolves host aliases with ssh, and the cleanup of a host removes firewall rules.
 	needed="$needed ssh:openssh-client iptables:iptables"
+	# Power cuts need a file system.
+	needed="$needed mkfs.ext4:e2fsprogs"
 	;;
 esac
 [ "$1" != docker ] || needed="$needed mmdebstrap:mmdebstrap setpriv:util-linux"
+[ "$1" != vm ] || needed="$needed qemu-system-x86_64:qemu-system-x86"
+[ "$1" != arm64 ] || needed="$needed qemu-aarch64:qemu-user"
 
 missing=""
 for entry in $needed; do

@@ -26,6 +26,8 @@ type dockerCluster struct {
 	engine *environment.Engine
 	// user is nil unless the cluster comes from prepare.
 	user *quickstart.User
+	// vm is nil unless host 1 is a virtual machine. Only runOn supports it.
+	vm *environment.VM
 }
 
 // prepare creates the namespace of a cluster. The cluster is deleted when the test ends.
@@ -90,6 +92,13 @@ func (c *dockerCluster) docker(args ...string) string {
 // runOn runs commands of the docs as root in a container, and returns their output.
 func (c *dockerCluster) runOn(container, commands string) string {
 	c.t.Helper()
+	if c.vm != nil && container == environment.VMName {
+		ctx, cancel := context.WithTimeout(context.Background(), patience)
+		defer cancel()
+		printed, err := c.vm.Run(ctx, commands)
+		require.NoError(c.t, err)
+		return printed
+	}
 	return c.docker("exec", container, "timeout", fmt.Sprint(patience.Seconds()), "sh", "-ec", strings.ReplaceAll(commands, "sudo ", ""))
 }
 

@@ -19,7 +19,7 @@ import (
 // testAirGap follows docs/air-gap.md on an existing host that can connect only to a registry mirror.
 func (s *dockerSuite) testAirGap(t *testing.T) {
 	if _, err := exec.LookPath(environment.MirrorBinary); err != nil {
-		t.Skip(environment.MirrorBinary + " is not installed")
+		lacksInput(t, environment.MirrorBinary+" is not installed")
 	}
 	mirror, err := s.engine.StartMirror(t.Context())
 	require.NoError(t, err)

@@ -27,7 +27,7 @@ func (s *dockerSuite) testDatastores(t *testing.T) {
 	})
 	t.Run("MariaDB", func(t *testing.T) {
 		if _, err := exec.LookPath(environment.MariaDBBinary); err != nil {
-			t.Skip(environment.MariaDBBinary + " is not installed")
+			lacksInput(t, environment.MariaDBBinary+" is not installed")
 		}
 		store, err := s.engine.StartMariaDB(t.Context())
 		require.NoError(t, err)

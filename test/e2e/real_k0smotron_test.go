@@ -75,7 +75,7 @@ func (s *dockerSuite) startK0smotron(t *testing.T) {
 	t.Helper()
 	at, dir := s.user.At, os.Getenv("K0SMOTRON_DIR")
 	if dir == "" {
-		t.Skip("K0SMOTRON_DIR is not set")
+		lacksInput(t, "K0SMOTRON_DIR is not set")
 	}
 	s.user.Run(t, "kubectl apply --server-side -f "+filepath.Join(dir, "crds.yaml")+"; kubectl wait --for=condition=Established crd --all")
 

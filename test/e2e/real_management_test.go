@@ -24,11 +24,7 @@ const temporaryHost = "host-4"
 
 // testManagement runs cert-manager, Cluster API and the providers as Pods from their manifests, and follows docs/self-management.md.
 func (s *dockerSuite) testManagement(t *testing.T) {
-	for _, variable := range []string{environment.CertManagerVariable, environment.CoreDNSVariable} {
-		if os.Getenv(variable) == "" {
-			t.Skip(variable + " is not set")
-		}
-	}
+	requireInputs(t, environment.CertManagerVariable, environment.CoreDNSVariable)
 	store, err := here.StartS3(t.Context(), 9000, true)
 	require.NoError(t, err)
 	t.Cleanup(store.Stop)

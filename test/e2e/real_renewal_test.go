@@ -5,7 +5,6 @@ package e2e
 import (
 	"context"
 	"fmt"
-	"os"
 	"slices"
 	"testing"
 	"time"
@@ -93,9 +92,7 @@ func (c *siteCluster) requireRenewalOfFollower() {
 // before K3s stops.
 func (c *siteCluster) requireHandoverInRenewal() {
 	c.t.Helper()
-	if os.Getenv(environment.KubeVIPVariable) == "" {
-		c.t.Skip(environment.KubeVIPVariable + " is not set")
-	}
+	requireInputs(c.t, environment.KubeVIPVariable)
 	const getHolder = "k3s kubectl get lease plndr-cp-lock --namespace=kube-system --output=jsonpath={.spec.holderIdentity}"
 	servers := c.serverHosts()
 	for _, server := range servers {

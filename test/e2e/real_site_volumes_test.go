@@ -3,7 +3,6 @@
 package e2e
 
 import (
-	"os"
 	"strings"
 	"testing"
 
@@ -19,9 +18,7 @@ import (
 // prepareSiteWithVolumes is prepareSite for a group that needs the real local-path provisioner.
 func (s *dockerSuite) prepareSiteWithVolumes(t *testing.T, name string, hosts int) *siteCluster {
 	t.Helper()
-	if os.Getenv(environment.LocalPathVariable) == "" {
-		t.Skip(environment.LocalPathVariable + " is not set")
-	}
+	requireInputs(t, environment.LocalPathVariable)
 	c := s.prepareSite(t, name, hosts)
 	require.NoError(t, c.site.AddRoute(t.Context()))
 	return c

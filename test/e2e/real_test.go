@@ -61,7 +61,7 @@ func newRealSuite(t *testing.T) *dockerSuite {
 	t.Helper()
 	dir := os.Getenv("K3S_DIR")
 	if dir == "" {
-		t.Skip(`K3S_DIR is not set: run "make test-real"`)
+		lacksInput(t, `K3S_DIR is not set: run "make test-real"`)
 	}
 	releases, err := environment.OpenK3sReleases(dir)
 	require.NoError(t, err)
@@ -71,6 +71,25 @@ func newRealSuite(t *testing.T) *dockerSuite {
 	kernel := hostKernelState(t)
 	t.Cleanup(func() { assert.Equal(t, kernel, hostKernelState(t), "the host's kernel settings") })
 	return newDockerSuite(t, startDocker(t, releases), newest[0], newest[len(newest)-1])
+}
+
+// lacksInput skips a test. With ALL_INPUTS=1, it fails the test, because a job with skipped groups would look like a passing one.
+func lacksInput(t testing.TB, cause string) {
+	t.Helper()
+	if os.Getenv("ALL_INPUTS") == "1" {
+		t.Fatal(cause)
+	}
+	t.Skip(cause)
+}
+
+// requireInputs calls [lacksInput] unless the variables are set.
+func requireInputs(t testing.TB, variables ...string) {
+	t.Helper()
+	for _, variable := range variables {
+		if os.Getenv(variable) == "" {
+			lacksInput(t, variable+" is not set")
+		}
+	}
 }
 
 // runManager runs a third-party controller in a container, with a kubeconfig file for a management cluster. command begins with the
@@ -92,7 +111,7 @@ func (s *dockerSuite) upgradeScenario(t *testing.T, c *dockerCluster, name strin
 	t.Helper()
 	c.scenario(t, name, func() {
 		if s.previous == s.current {
-			c.t.Skip("K3S_DIR has only one release")
+			lacksInput(c.t, "K3S_DIR has only one release")
 		}
 		run()
 	})

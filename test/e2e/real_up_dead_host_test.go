@@ -103,7 +103,7 @@ func (s *dockerSuite) testUpWithDeadHost(t *testing.T) {
 	})
 	c.stage(t, "the providers' host dies during an upgrade", func() {
 		if s.previous == s.current {
-			c.t.Skip("K3S_DIR has only one release")
+			lacksInput(c.t, "K3S_DIR has only one release")
 		}
 		token := c.tokens()
 		c.version, c.want.Version = s.current, s.current

@@ -69,9 +69,7 @@ until getent hosts api.lab.example; do sleep 0.2; done`)
 
 // testUpBehindJumpHostAndFirewalls follows docs/up-networks.md on hosts as a cloud has them.
 func (s *dockerSuite) testUpBehindJumpHostAndFirewalls(t *testing.T) {
-	if os.Getenv(environment.CoreDNSVariable) == "" {
-		t.Skip(environment.CoreDNSVariable + " is not set")
-	}
+	requireInputs(t, environment.CoreDNSVariable)
 	c := s.prepareUp(t, 4)
 	c.hideBehindGateway(4)
 	const hosts = "clusterctl k3s up lab --servers pi1,pi2,pi3"
@@ -191,7 +189,7 @@ func (s *dockerSuite) testUpWithOwnCNIAndTaint(t *testing.T) {
 // testUpOffline follows docs/up-offline.md.
 func (s *dockerSuite) testUpOffline(t *testing.T) {
 	if _, err := exec.LookPath(environment.MirrorBinary); err != nil {
-		t.Skip(environment.MirrorBinary + " is not installed")
+		lacksInput(t, environment.MirrorBinary+" is not installed")
 	}
 	c, want := s.prepareUp(t, 2), clusterSpec{Servers: 1, Workers: 1, Version: s.previous}
 	mirror, err := s.engine.StartMirror(t.Context())

@@ -271,7 +271,7 @@ func (c *runbookCluster) useCertManager() {
 func (c *runbookCluster) adoptCertManager(server string) {
 	chart := os.Getenv(chartVariable)
 	if _, err := exec.LookPath("helm"); err != nil || chart == "" {
-		c.t.Skip("helm is not in PATH, or " + chartVariable + " is not set")
+		lacksInput(c.t, "helm is not in PATH, or "+chartVariable+" is not set")
 	}
 	const deployments = "kubectl get deployments --namespace cert-manager --output=jsonpath='{..uid} {..generation}'"
 	commands := strings.Join(steps(c.t, "cert-manager.md", "Adopt cert-manager with Helm"), "")

@@ -5,7 +5,6 @@ package e2e
 import (
 	"context"
 	"fmt"
-	"os"
 	"runtime"
 	"strings"
 	"testing"
@@ -26,32 +25,44 @@ type upCluster struct {
 
 func (s *dockerSuite) prepareUp(t *testing.T, hosts int) *upCluster {
 	t.Helper()
-	if os.Getenv(environment.CertManagerVariable) == "" {
-		t.Skip(environment.CertManagerVariable + " is not set")
-	}
+	requireInputs(t, environment.CertManagerVariable)
 	site, files := s.startSite(t, hosts)
 	require.NoError(t, site.AddRoute(t.Context()))
-	user := s.release.NewUserWithClone(t, environment.HostedVariable+"=false", "KUBE_VIP_IMAGE="+environment.VirtualIPImage,
-		"HOME=$PWD", "XDG_CONFIG_HOME=$PWD/.config", "SSH_AUTH_SOCK=$PWD/agent", "PATH=$PWD/out/bin:$PATH", "PLATFORMS=linux/"+runtime.GOARCH)
-	// The shell's kubeconfig selects a different cluster, which the command must not use.
-	user.At = s.user.At
-	c := &upCluster{siteCluster: &siteCluster{site: site, dockerCluster: &dockerCluster{engine: s.engine, user: user, cluster: &cluster{
-		t: t, namespace: metav1.NamespaceDefault, name: "lab", controlPlaneName: "lab-control-plane", version: s.previous, existingHosts: true,
-	}}}}
-	config := "Host *\nUser admin\n"
+	c := s.newUpCluster(t, site)
 	for n := 1; n <= hosts; n++ {
-		config += fmt.Sprintf("Host pi%d\nHostName 192.0.2.1%[1]d\n", n)
 		host, err := s.engine.Container(t.Context(), fmt.Sprint("host-", n))
 		require.NoError(t, err)
 		host.CollectPodLogs(t.Context())
 		c.runOn(host.Name(), "chown -R admin /home/admin/.ssh")
 	}
 	c.pristine = c.inventory("host-1")
+	c.logIn(hosts, files)
+	return c
+}
+
+// newUpCluster returns the cluster "lab" of a user with a clone of the repository.
+func (s *dockerSuite) newUpCluster(t *testing.T, site *environment.Site) *upCluster {
+	t.Helper()
+	user := s.release.NewUserWithClone(t, environment.HostedVariable+"=false", "KUBE_VIP_IMAGE="+environment.VirtualIPImage,
+		"HOME=$PWD", "XDG_CONFIG_HOME=$PWD/.config", "SSH_AUTH_SOCK=$PWD/agent", "PATH=$PWD/out/bin:$PATH", "PLATFORMS=linux/"+runtime.GOARCH)
+	// The shell's kubeconfig selects a different cluster, which the command must not use.
+	user.At = s.user.At
+	return &upCluster{siteCluster: &siteCluster{site: site, dockerCluster: &dockerCluster{engine: s.engine, user: user, cluster: &cluster{
+		t: t, namespace: metav1.NamespaceDefault, name: "lab", controlPlaneName: "lab-control-plane", version: s.previous, existingHosts: true,
+	}}}}
+}
+
+// logIn lets the user reach the hosts as pi1 and so on, and builds the checkout. files writes known_hosts and id_ed25519.
+func (c *upCluster) logIn(hosts int, files string) {
+	c.t.Helper()
+	config := "Host *\nUser admin\n"
+	for n := 1; n <= hosts; n++ {
+		config += fmt.Sprintf("Host pi%d\nHostName 192.0.2.1%[1]d\n", n)
+	}
 	c.authorizedKeys = c.runOn("host-1", "cat /home/admin/.ssh/authorized_keys")
 	c.run(files + "mkdir .ssh; mv known_hosts .ssh; chmod 600 id_ed25519\n" + saveAs(".ssh/config", config) + `echo a long passphrase of the test >passphrase
 ssh-agent -a agent >agent.sh </dev/null; ssh-add id_ed25519; rm id_ed25519
 make up`)
-	return c
 }
 
 // withPassphrase passes the passphrase to each "up" and "down", which would prompt for it.

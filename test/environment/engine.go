@@ -47,6 +47,8 @@ type Engine struct {
 	dir, data string
 	// cgroup is the parent of all containers. It is relative, so they stay within the limits of the caller.
 	cgroup string
+	// downloadCA is the CA of the hosts from which the nodes download.
+	downloadCA []byte
 
 	containerd, daemon *Process
 	stopLogs           context.CancelFunc

@@ -47,8 +47,7 @@ func (e *Engine) buildImages(ctx context.Context) error {
 	if _, err := e.Docker(ctx, "import", rootfs, "rootfs"); err != nil {
 		return err
 	}
-	ca, err := serveDownloads(e.k3s)
-	if err != nil {
+	if e.downloadCA, err = serveDownloads(e.k3s); err != nil {
 		return err
 	}
 	node := image{
@@ -64,7 +63,7 @@ func (e *Engine) buildImages(ctx context.Context) error {
 	for _, image := range []image{
 		{tag: providerImage, dockerfile: "provider", binaries: []string{"capd-manager"}},
 		{tag: loadBalancerImage, dockerfile: "haproxy"},
-		{tag: "host", dockerfile: "host", files: map[string][]byte{"ca.crt": ca, "hosts": hosts, "boot.sh": bootScript}},
+		{tag: "host", dockerfile: "host", files: map[string][]byte{"ca.crt": e.downloadCA, "hosts": hosts, "boot.sh": bootScript}},
 		node,
 	} {
 		if err := e.build(ctx, image); err != nil {

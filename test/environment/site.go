@@ -17,6 +17,7 @@ const (
 
 	sshImage       = "ssh-host"
 	siteNetwork    = "site"
+	siteBridge     = "site0"
 	siteSubnet     = "192.0.2.0/24"
 	gatewayInside  = "192.0.2.2"
 	gatewayOutside = "10.213.129.1"
@@ -40,7 +41,10 @@ func (e *Engine) StartSite(ctx context.Context, hosts int, authorizedKey string)
 		return s, err
 	}
 	commands := [][]string{
-		{"network", "create", "--opt=com.docker.network.bridge.inhibit_ipv4=true", "--subnet=" + siteSubnet, siteNetwork},
+		{
+			"network", "create", "--opt=com.docker.network.bridge.name=" + siteBridge, "--opt=com.docker.network.bridge.inhibit_ipv4=true",
+			"--subnet=" + siteSubnet, siteNetwork,
+		},
 		s.add("bastion", DockerNetwork, BastionAddress),
 		s.add("gateway", DockerNetwork, gatewayOutside),
 		{"network", "connect", "--ip=" + gatewayInside, siteNetwork, "gateway"},

@@ -3,6 +3,9 @@
 package quickstart
 
 import (
+	"os"
+	"os/exec"
+	"path/filepath"
 	"runtime"
 	"strings"
 	"testing"
@@ -20,7 +23,7 @@ func TestQuickStart(t *testing.T) {
 }
 
 func testRelease(t *testing.T, release *Release) {
-	program, digest := pull(t, version, image+":"+version, runtime.GOARCH), crane(t, "digest", image+":"+version)
+	program, digest := operatorOfImage(t), crane(t, "digest", image+":"+version)
 	for _, command := range []string{"sign --yes ", "attest --yes --type cyclonedx ", "attest --yes --type slsaprovenance1 "} {
 		assert.Regexp(t, `(?m)^`+command+`.*\b`+image+"@"+digest+`$`, release.signed)
 	}
@@ -38,4 +41,18 @@ func testRelease(t *testing.T, release *Release) {
 			u.doInSandboxes(t, step)
 		}
 	}
+}
+
+// operatorOfImage returns a program that runs the operator of the published image.
+func operatorOfImage(t *testing.T) string {
+	t.Helper()
+	if emulatedArchitecture == "" {
+		return pull(t, version, image+":"+version, runtime.GOARCH)
+	}
+	emulator, err := exec.LookPath(map[string]string{"amd64": "qemu-x86_64", "arm64": "qemu-aarch64"}[emulatedArchitecture])
+	require.NoError(t, err)
+	script := filepath.Join(t.TempDir(), "operator")
+	content := "#!/bin/sh\nexec " + emulator + " " + pull(t, version, image+":"+version, emulatedArchitecture) + ` "$@"`
+	require.NoError(t, os.WriteFile(script, []byte(content), 0o755))
+	return script
 }

@@ -25,6 +25,9 @@ const (
 	image   = registry + "/capk3s/capk3s"
 )
 
+// emulatedArchitecture is empty, or a further architecture of the image, whose operator then runs under qemu-user.
+var emulatedArchitecture = os.Getenv("EMULATED_ARCHITECTURE")
+
 // Release is a release that the test environment's GitHub and registry serve.
 type Release struct {
 	// repository is the Git repository that was released.
@@ -84,11 +87,15 @@ func runWorkflow(t *testing.T, clone, folder string) string {
 	}
 	signed := filepath.Join(standIns, "signed")
 	platform := "linux/" + runtime.GOARCH
+	platforms := platform
+	if emulatedArchitecture != "" {
+		platforms += ",linux/" + emulatedArchitecture
+	}
 	run := func(command string) {
 		shell := exec.Command("bash", "-e", "-o", "pipefail", "-c", command)
 		shell.Dir = clone
 		shell.Env = append(os.Environ(), "PATH="+standIns+":"+os.Getenv("PATH"), "MAKEFLAGS=", "RELEASES="+folder, "SIGNED="+signed,
-			"VERSION="+version, "IMAGE="+image, "BASE_IMAGE="+baseImage, "PLATFORMS="+platform, "PLUGIN_PLATFORMS="+platform,
+			"VERSION="+version, "IMAGE="+image, "BASE_IMAGE="+baseImage, "PLATFORMS="+platforms, "PLUGIN_PLATFORMS="+platform,
 			"RELEASE_DIR="+filepath.Join(standIns, "release"))
 		out, err := shell.CombinedOutput()
 		require.NoErrorf(t, err, "%s\n%s", command, out)

@@ -1,0 +1,130 @@
+//go:build e2e && docker
+
+package e2e
+
+import (
+	"context"
+	"runtime"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"golang.org/x/crypto/ssh/knownhosts"
+
+	"github.com/capk3s/capk3s/test/environment"
+	"github.com/capk3s/capk3s/test/sshserver"
+)
+
+const dataDir = "/var/lib/rancher/k3s"
+
+// TestVM runs the whole life of a cluster on one host with its own kernel. The cluster has the flavor's defaults.
+func TestVM(t *testing.T) {
+	if runtime.GOARCH != "amd64" {
+		t.Skip("the virtual machine needs an amd64 computer")
+	}
+	s := newRealSuite(t)
+	c, want := s.prepareVM(t), clusterSpec{Servers: 1, Version: s.previous}
+	const up = "clusterctl k3s up lab --servers pi1 -f lab.yaml"
+	c.scenario(t, "power cuts during the first start of K3s", func() {
+		c.writeVMManifest()
+		for _, file := range []string{
+			"/etc/systemd/system/k3s.service", dataDir + "/data/current/bin/k3s", dataDir + "/server/db/etcd/member/snap/db", "/run/flannel/subnet.env",
+		} {
+			c.run("setsid " + up + " >up.log 2>&1 & echo $! >up.pid")
+			c.cutPowerWhen("[ -e "+file+" ]", func() { c.run("kill -s KILL -- -$(cat up.pid) || true; cat up.log") })
+		}
+		assert.Contains(c.t, c.run(up), "is ready, and manages itself")
+		c.attach()
+		c.awaitSpec(want)
+	})
+	c.scenario(t, "a Pod with a volume", func() {
+		c.runWriters("pi1")
+		assert.Equal(c.t, "cgroup2fs", c.runOn("host-1", "stat -fc %T /sys/fs/cgroup"))
+		assert.Contains(c.t, c.runOn("host-1", "nft list ruleset"), "KUBE-SERVICES")
+		assert.Contains(c.t, c.runOn("host-1", "cat /proc/$(pgrep -f '^sleep inf')/attr/current"), "(enforce)")
+	})
+	c.scenario(t, "a reboot", func() {
+		data, machines := c.volumeData("pi1"), c.machineUIDs()
+		require.NoError(c.t, c.vm.Reboot(c.t.Context()))
+		c.awaitReturn(want)
+		assert.True(c.t, strings.HasPrefix(c.volumeData("pi1"), data+"\n"), "the Pod has started again with its data")
+		assert.Equal(c.t, machines, c.machineUIDs())
+	})
+	c.testRestart(t, want)
+	s.upgradeScenario(t, c.dockerCluster, "an upgrade in place with a power cut", func() {
+		machines := c.machineUIDs()
+		c.mark("acknowledged")
+		c.version, want.Version = s.current, s.current
+		c.setVersion(s.current)
+		c.cutPowerWhen("[ -e "+dataDir+"/capk3s-update/phase.trying-next ]", func() {})
+		c.awaitReturn(want)
+		assert.Equal(c.t, []string{"acknowledged"}, c.marks())
+		assert.Equal(c.t, machines, c.machineUIDs())
+	})
+	c.scenario(t, "a token rotation with a power cut", func() {
+		previous := c.tokens()
+		written := c.runOn("host-1", "sha256sum "+dataDir+"/server/token")
+		c.requestRotation()
+		c.cutPowerWhen("! echo '"+written+"' | sha256sum --check --status", func() {})
+		c.awaitReturn(want)
+		c.eventually("the end of the rotation", func(context.Context) error { return c.checkRotationPhase("Completed") })
+		assert.NotEqual(c.t, previous, c.tokens())
+		c.run("clusterctl k3s token verify lab")
+	})
+	c.scenario(t, "down", func() {
+		require.NoError(c.t, c.vm.SaveLogs(c.t.Context()))
+		c.run("echo y | clusterctl k3s down lab")
+		c.cutPowerWhen("true", func() {})
+		assert.Equal(c.t, c.authorizedKeys, c.runOn("host-1", "cat /home/admin/.ssh/authorized_keys"))
+		assert.Empty(c.t, c.runOn("host-1", `find /etc /usr/local /var/lib ! -type d | grep -E 'k3s|rancher|kubelet|cluster-api' | grep -v '^/var/lib/systemd/' || true`))
+	})
+}
+
+// prepareVM is [dockerSuite.prepareUp] for a virtual machine, which is host 1.
+func (s *dockerSuite) prepareVM(t *testing.T) *upCluster {
+	t.Helper()
+	requireInputs(t, environment.CertManagerVariable, environment.CoreDNSVariable, environment.LocalPathVariable)
+	key := sshserver.NewKey(t)
+	site, err := s.engine.StartSite(t.Context(), 0, key.Line)
+	t.Cleanup(func() { assert.NoError(t, site.Stop()) })
+	require.NoError(t, err)
+	require.NoError(t, site.AddRoute(t.Context()))
+	vm, err := site.StartVM(t.Context(), key.Signer)
+	t.Cleanup(func() { assert.NoError(t, vm.Stop()) })
+	require.NoError(t, err)
+	t.Cleanup(func() { assert.NoError(t, vm.SaveLogs(context.Background())) })
+
+	c := s.newUpCluster(t, site)
+	c.vm = vm
+	c.logIn(1, saveAs("known_hosts", knownhosts.Line([]string{environment.VMAddress}, vm.HostKey)+"\n")+saveAs("id_ed25519", key.PEM))
+	t.Log("The host runs under", c.runOn("host-1", "systemd-detect-virt; uname -r"))
+	return c
+}
+
+// writeVMManifest disables only the add-ons whose images the environment lacks.
+func (c *upCluster) writeVMManifest() {
+	c.t.Helper()
+	patch := kustomizePatch("KThreesControlPlane", "spec: {kthreesConfigSpec: {serverConfig: {disableComponents: [traefik, metrics-server]}}}")
+	c.run("clusterctl k3s up lab --servers pi1 --dry-run --version " + c.version + " >printed.yaml\n" +
+		saveAs("kustomization.yaml", "resources: [printed.yaml]\npatches:\n"+patch) + "kubectl kustomize >lab.yaml")
+}
+
+// cutPowerWhen kills the virtual machine as soon as a shell condition holds, calls meanwhile, and boots it again. The journal is committed
+// just before, so that the files that were not synced are empty.
+func (c *upCluster) cutPowerWhen(condition string, meanwhile func()) {
+	c.t.Helper()
+	c.runOn("host-1", "until "+condition+"; do sleep 0.1; done; touch /var/commit; sync /var/commit")
+	c.vm.Kill()
+	meanwhile()
+	require.NoError(c.t, c.vm.Boot(c.t.Context()))
+}
+
+// awaitReturn waits until the cluster and its providers work again after a boot.
+func (c *upCluster) awaitReturn(want clusterSpec) {
+	c.t.Helper()
+	c.runOn("host-1", "until systemctl is-active k3s; do sleep 1; done")
+	c.run("clusterctl rollout status lab --timeout " + patience.String())
+	c.reconnect()
+	c.awaitSpec(want)
+}
