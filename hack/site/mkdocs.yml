@@ -75,6 +75,7 @@ nav:
   - Node tasks: node-tasks.md
   - Scaling: scaling.md
   - Remediation: remediation.md
+  - Power cuts and slow hosts: small-hosts.md
   - Deletion: deletion.md
   - Monitoring: monitoring.md
   - Sharding: sharding.md
