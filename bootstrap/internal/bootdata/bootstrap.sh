@@ -253,9 +253,11 @@ boot_prepare() {
 
 # K3s does not sync the programs that it unpacks, and unpacks them again only if their directory is missing.
 boot_repair() {
-	boot_file=$(readlink "$boot_data/data/current") && command -v sha256sum >/dev/null || return 0
+	command -v sha256sum >/dev/null || return 0
+	boot_file=$(readlink "$boot_data/data/current") || return 0
 	boot_file=$boot_data/data/${boot_file##*/}
-	[ -e "$boot_file/bin/.sha256sums" ] && ! (cd "$boot_file/bin" && sha256sum -c .sha256sums) >/dev/null 2>&1 || return 0
+	[ -e "$boot_file/bin/.sha256sums" ] || return 0
+	! (cd "$boot_file/bin" && sha256sum -c .sha256sums) >/dev/null 2>&1 || return 0
 	! boot_has_systemd || systemctl stop "$boot_service"
 	rm -rf "$boot_file"
 }

@@ -206,7 +206,8 @@ done >>/root/synced; echo >>/root/synced`)
 	c.Write("/var/lib/cloud/scripts/per-boot/other", "", 0o700)
 	log, err := bootstrap(t, c, m)
 	require.NoError(t, err, log)
-	require.Equal(t, []string{"k3s-bootstrap", "k3s-bootstrap\ninstalled", "k3s-bootstrap\ninstalled\nstarted"}, strings.Split(c.Read("/root/synced"), "\n\n")[:3])
+	const script, installed, started = "k3s-bootstrap\n", "k3s-bootstrap\ninstalled\n", "k3s-bootstrap\ninstalled\nstarted\n"
+	require.Equal(t, strings.Join([]string{script, installed, started, started, installed, ""}, "\n"), c.Read("/root/synced"))
 }
 
 func TestScript_BeginsNoSecondCluster(t *testing.T) {

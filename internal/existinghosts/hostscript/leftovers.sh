@@ -34,13 +34,13 @@ remove_unfinished_installation() {
 	for service in k3s k3s-agent; do
 		rm -f "$units/$service.service" "$units/$service.service.env" "$units"/*.wants/$service.service /etc/init.d/$service /etc/runlevels/*/$service
 	done
+	# These directories can be read-only.
 	for directory in "$bin" /opt/bin; do
 		for name in $shared_programs; do
-			[ "$(readlink "$directory/$name")" != k3s ] || rm "$directory/$name"
+			[ "$(readlink "$directory/$name")" != k3s ] || rm "$directory/$name" || true
 		done
-		# The directory can be read-only.
-		rm -f "$directory/k3s" "$directory/k3s-killall.sh" "$directory/k3s-uninstall.sh" "$directory/k3s-agent-uninstall.sh" 2>/dev/null || true
-	done
+		rm -f "$directory/k3s" "$directory/k3s-killall.sh" "$directory/k3s-uninstall.sh" "$directory/k3s-agent-uninstall.sh" || true
+	done 2>/dev/null
 }
 
 # remove_pod_logs removes the directories and links that the Machine's kubelet has created. Other programs may log there too.

@@ -180,7 +180,8 @@ func (r *Report) judgeService(h Host) {
 	case !isHealthy && h.hasFailedItsFirstStart():
 		f.State = "K3s cannot start again, because its first start has ended before it stored the cluster's keys"
 		f.Final, f.InSpec, f.Attempts = true, true, h.Restarts
-		f.Remedy = "Correct the cause, and erase the host"
+		// In a recovery, the host also has the previous server's data.
+		f.Remedy = "Correct the cause, and erase only this attempt: cancel a recovery, delete the Machine of a joining server, or start a new cluster over"
 		// After a power cut, the log has no earlier exit.
 		if !strings.Contains(h.FirstExit, emptyDatastore) {
 			f.Quote = messageOf(h.FirstExit)
