@@ -98,7 +98,11 @@ func (s *dockerSuite) prepareVM(t *testing.T) *upCluster {
 	c := s.newUpCluster(t, site)
 	c.vm = vm
 	c.logIn(1, saveAs("known_hosts", knownhosts.Line([]string{environment.VMAddress}, vm.HostKey)+"\n")+saveAs("id_ed25519", key.PEM))
-	t.Log("The host runs under", c.runOn("host-1", "systemd-detect-virt; uname -r"))
+	if isEmulated := c.runOn("host-1", "systemd-detect-virt") == "qemu"; isEmulated {
+		usual := patience
+		patience *= 3
+		t.Cleanup(func() { patience = usual })
+	}
 	return c
 }
 
@@ -118,6 +122,8 @@ func (c *upCluster) cutPowerWhen(condition string, meanwhile func()) {
 	c.vm.Kill()
 	meanwhile()
 	require.NoError(c.t, c.vm.Boot(c.t.Context()))
+	c.t.Logf("The power was cut when %s. The empty files are:\n%s", condition,
+		c.runOn("host-1", "find /etc/rancher "+dataDir+" -name containerd -prune -o -type f -empty -print 2>/dev/null || true"))
 }
 
 // awaitReturn waits until the cluster and its providers work again after a boot.

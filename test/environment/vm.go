@@ -33,6 +33,10 @@ const (
 
 	vmInterface = "vm0"
 
+	// The processor has neither AES nor AVX, and the kernel no mitigations of speculative execution, because those are slow to emulate.
+	vmProcessor     = "Nehalem"
+	vmKernelOptions = "root=/dev/vda rw console=ttyS0 net.ifnames=0 quiet mitigations=off tsc=reliable"
+
 	// bootPatience is enough for emulation on a busy computer.
 	bootPatience = 10 * time.Minute
 )
@@ -63,9 +67,9 @@ func (s *Site) StartVM(ctx context.Context, login ssh.Signer) (*VM, error) {
 		return vm, err
 	}
 	vm.qemu = &Process{Name: "QEMU", LogPath: filepath.Join(s.engine.env.LogDir, "docker", "console.log"), path: qemu, args: []string{
-		"-machine", "q35,accel=" + cmp.Or(os.Getenv(AcceleratorVariable), "kvm:tcg"), "-cpu", "max", "-smp", "2", "-m", "4G",
+		"-machine", "q35,accel=" + cmp.Or(os.Getenv(AcceleratorVariable), "kvm:tcg"), "-cpu", vmProcessor, "-smp", "2", "-m", "4G",
 		"-nodefaults", "-display", "none", "-serial", "stdio", "-device", "virtio-rng-pci",
-		"-kernel", vm.path("vmlinuz"), "-initrd", vm.path("initrd.img"), "-append", "root=/dev/vda rw console=ttyS0 net.ifnames=0 quiet",
+		"-kernel", vm.path("vmlinuz"), "-initrd", vm.path("initrd.img"), "-append", vmKernelOptions,
 		// A killed QEMU leaves its writes in this computer's cache, so no flush is needed. The guest's own cache is lost.
 		"-drive", "if=virtio,format=raw,cache=unsafe,file=" + vm.path("disk"),
 		"-netdev", "tap,id=site,script=no,downscript=no,ifname=" + vmInterface, "-device", "virtio-net-pci,romfile=,netdev=site",
