@@ -249,17 +249,33 @@ boot_prepare() {
 	# If this variable is set, the K3s binary keeps the SELinux label of the temporary directory, and systemd cannot run it.
 	[ "${INSTALL_K3S_SKIP_SELINUX_RPM:-}" != true ] || ! command -v restorecon >/dev/null ||
 		restorecon "$(command -v "${INSTALL_K3S_BIN_DIR:+$INSTALL_K3S_BIN_DIR/}k3s")" || true
+
+	# K3s would create the node's password without a sync, and never replaces an empty one.
+	boot_file=/etc/rancher/node/password
+	[ -s $boot_file ] || (mkdir -p ${boot_file%/*} && umask 077 && cat /proc/sys/kernel/random/uuid >$boot_file) || rm -f $boot_file
 }
 
-# K3s does not sync the programs that it unpacks, and unpacks them again only if their directory is missing.
+# boot_repair deletes the files that a power failure has damaged during K3s' first start. K3s does not sync them, and creates them
+# again only if they are missing.
 boot_repair() {
-	command -v sha256sum >/dev/null || return 0
-	boot_file=$(readlink "$boot_data/data/current") || return 0
+	boot_file=$(readlink "$boot_data/data/current")
 	boot_file=$boot_data/data/${boot_file##*/}
-	[ -e "$boot_file/bin/.sha256sums" ] || return 0
-	! (cd "$boot_file/bin" && sha256sum -c .sha256sums) >/dev/null 2>&1 || return 0
+	if command -v sha256sum >/dev/null && [ -e "$boot_file/bin/.sha256sums" ] && ! (cd "$boot_file/bin" && sha256sum -c .sha256sums) >/dev/null 2>&1; then
+		boot_stop
+		rm -rf "$boot_file"
+	fi
+	[ -z "$(boot_find_empty)" ] || {
+		boot_stop
+		boot_find_empty -exec rm {} +
+	}
+}
+
+boot_find_empty() {
+	find "$boot_data/server/tls" "$boot_data/server/cred" "$boot_data/server/db/etcd/name" /etc/rancher/node/id -type f -size 0 "$@" 2>/dev/null
+}
+
+boot_stop() {
 	! boot_has_systemd || systemctl stop "$boot_service"
-	rm -rf "$boot_file"
 }
 
 # The installation is not repeated after a reboot once K3s has started, because a server then has data. The installed files
@@ -300,14 +316,14 @@ fi
 boot_commands postK3sCommands
 
 mkdir -p "${boot_sentinel%/*}" && echo success >"$boot_sentinel" || boot_fail "$boot_sentinel could not be written"
+# Until the per-boot script is replaced and the marker "done" exists, a power failure must leave the files with which the bootstrap resumes.
+sync
 # The KubeVirt provider also checks the sentinel file after a reboot. A machine cloned from this one must not get the file.
 boot_instance=/var/lib/cloud/data/instance-id
 if [ -e "$boot_again" ]; then
 	printf '#!/bin/sh\n[ "$(cat %s)" != "%s" ] || { mkdir -p %s && echo success >%s; }\n' \
 		"$boot_instance" "$(cat "$boot_instance")" "${boot_sentinel%/*}" "$boot_sentinel" >"$boot_again"
 fi
-# Until this marker exists, a power failure must leave the files with which the bootstrap resumes.
-sync
 : >"$boot_dir/done"
 find "$boot_dir" -mindepth 1 -maxdepth 1 ! -name done -exec rm -rf {} +
 sync

@@ -18,29 +18,6 @@ import (
 	"github.com/capk3s/capk3s/test/tier"
 )
 
-// These stand-ins sync nothing, like the install script and K3s. The binary unpacks its programs as cmd/k3s does, which trusts an
-// existing directory.
-const (
-	unsyncedInstall = `mkdir -p /var/bin
-cat >/var/bin/k3s <<-'END'
-	programs=/var/lib/rancher/k3s/data/hash
-	if [ ! -e $programs ]; then
-		mkdir -p $programs-tmp/bin && cd $programs-tmp/bin && echo complete >k3s && sha256sum k3s >.sha256sums
-		ln -sfn $programs ${programs%/*}/current && mv $programs-tmp $programs
-	fi
-	[ -s $programs/bin/k3s ]
-END
-chmod +x /var/bin/k3s
-echo 'rm -rf /etc/systemd/system/k3s.service /etc/rancher/k3s "$K3S_DATA_DIR" /var/lib/cni; rm -f /var/bin/k3s "$0"' >/var/bin/k3s-uninstall.sh
-echo '[Service]' >/etc/systemd/system/k3s.service`
-
-	unsyncedStart = `case $1 in
-start) [ -s /etc/systemd/system/k3s.service ] && grep -q hunter2 /etc/rancher/k3s/config.yaml && /var/bin/k3s server || exit 0
-	mkdir -p /var/lib/rancher/k3s/server && echo token >/var/lib/rancher/k3s/server/token && : >/run/active ;;
-is-active) [ -e /run/active ] ;;
-esac`
-)
-
 // ownFiles are the user's. The spec changes the first two, and the uninstall script erases the third.
 var ownFiles = map[string]string{"/etc/hosts": "own\n", "/etc/motd": "own\n", "/var/lib/cni/own": "own\n"}
 
@@ -49,11 +26,8 @@ type unplugged struct{ host }
 
 func newUnplugged(t *testing.T, on *taskhost.Host) unplugged {
 	t.Helper()
-	h := unplugged{host{on, t}}
-	h.Write("/test/install.sh", unsyncedInstall)
-	h.Tool("systemctl", unsyncedStart)
-	h.Tool("curl", "exit 7")
-	return h
+	on.OfferUnsyncedK3s()
+	return unplugged{host{on, t}}
 }
 
 func newUnusedWithOwnFiles(t *testing.T) unplugged {
@@ -103,6 +77,9 @@ func (h unplugged) release() string {
 // disk omits the files that have no effect: the rest of a claim, of a finished bootstrap, and of a check.
 func (h unplugged) disk() map[string]string {
 	files := h.Files("/etc", "/var")
+	if files[taskhost.NodePassword] != "" {
+		files[taskhost.NodePassword] = "random"
+	}
 	_, isDone := files[bootdata.Dir+"/done"]
 	maps.DeleteFunc(files, func(path, _ string) bool {
 		isOfClaim := strings.HasPrefix(path, state+"/") && path != state+"/machine"
@@ -142,4 +119,17 @@ func TestCleanup_FinishesAfterLostWritesAtEveryStep(t *testing.T) {
 		}
 		assert.Equal(t, before, resumed.disk(), cut.Step)
 	}
+}
+
+func TestCleanup_OfAnUnfinishedInstallationAcceptsAReadOnlyDirectory(t *testing.T) {
+	t.Parallel()
+	h, m := newHost(t), machine("a")
+	h.Write("/test/image/k3s", "")
+	h.Mounts = []string{"--ro-bind", h.Path("/test/image"), "/opt/bin"}
+	before := h.files()
+	m.PreCommands = []string{"false"}
+	require.Contains(t, h.provision(m), "preK3sCommands/000 ended with status 1")
+
+	assert.Empty(t, h.cleanUp(""))
+	assert.Equal(t, before, h.files())
 }
