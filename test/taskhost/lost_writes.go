@@ -21,7 +21,7 @@ import (
 var stepScript []byte
 
 // steps are the programs around which the power is cut. The shell's own writes are between two of them.
-var steps = strings.Fields("cat chmod chown cp ln mkdir mv rm rmdir sync touch")
+var steps = strings.Fields("cat chmod chown cp dd ln mkdir mv rm rmdir sync touch")
 
 // diskDirs are the directories of a host that outlast its power.
 var diskDirs = []string{"/etc", "/var"}

@@ -1,7 +1,8 @@
 package taskhost
 
-// These stand-ins sync nothing, like the install script and K3s. The binary unpacks its programs as cmd/k3s does, which trusts an
+// Like the install script and K3s, these stand-ins sync only etcd's database. The binary unpacks its programs as cmd/k3s does, which trusts an
 // existing directory. It also trusts existing files, even if they are empty, as pkg/daemons/control/deps and pkg/agent/config do.
+// As in pkg/cluster, an etcd with a log must have the cluster's keys.
 const (
 	unsyncedInstall = `mkdir -p /var/bin
 cat >/var/bin/k3s <<-'END'
@@ -11,10 +12,15 @@ cat >/var/bin/k3s <<-'END'
 		ln -sfn $programs ${programs%/*}/current && mv $programs-tmp $programs
 	fi
 	[ -s $programs/bin/k3s ] || exit
-	for file in /var/lib/rancher/k3s/server/tls/service.key /var/lib/rancher/k3s/server/db/etcd/name ` + NodePassword + `; do
+	[ $1 = server ] || exit 0
+	for file in /var/lib/rancher/k3s/server/tls/service.key /var/lib/rancher/k3s/server/db/etcd/name \
+		/var/lib/rancher/k3s/agent/serving-kubelet.key ` + NodePassword + `; do
 		[ -e $file ] || { mkdir -p ${file%/*} && echo generated >$file; }
 		[ -s $file ] || exit
 	done
+	etcd=/var/lib/rancher/k3s/server/db/etcd/member
+	[ -d $etcd/wal ] || { mkdir -p $etcd/snap && : >$etcd/snap/db && mkdir $etcd/wal && echo /bootstrap/key >$etcd/snap/db && sync $etcd/snap/db; }
+	grep -q /bootstrap/ $etcd/snap/db
 END
 chmod +x /var/bin/k3s
 echo 'rm -rf /etc/systemd/system/k3s.service /etc/rancher/k3s "$K3S_DATA_DIR" /var/lib/cni; rm -f /var/bin/k3s "$0"' >/var/bin/k3s-uninstall.sh

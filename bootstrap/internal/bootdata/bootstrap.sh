@@ -60,10 +60,12 @@ boot_own() {
 	[ -z "$3" ] || chmod -- "$3" "$1" || boot_fail "cannot change the mode of $1 to $3"
 }
 
-# boot_append PATH SOURCE appends to a file and keeps its owner and mode. SOURCE is removed, so a reboot cannot append it twice.
+# boot_append PATH SOURCE appends to a file and keeps its owner and mode. It first records the file's size, so that an append that a
+# power failure has interrupted is repeated at the same place.
 boot_append() {
 	[ -e "$2" ] || return 0
-	mkdir -p "${1%/*}/" && cat "$2" >>"$1" && rm "$2" || boot_fail "cannot append to $1"
+	[ -s "$2.size" ] || { mkdir -p "${1%/*}/" && touch "$1" && wc -c <"$1" >"$2.size" && sync; } &&
+		dd if="$2" of="$1" bs=1 seek="$(cat "$2.size")" 2>/dev/null && sync && rm "$2" || boot_fail "cannot append to $1"
 }
 
 # cloud-init renders missing instance data as a marker. The search ignores case, because a Jinja filter may change it.
@@ -255,29 +257,51 @@ boot_prepare() {
 	[ -s $boot_file ] || (mkdir -p ${boot_file%/*} && umask 077 && cat /proc/sys/kernel/random/uuid >$boot_file) || rm -f $boot_file
 }
 
-# boot_repair deletes the files that a power failure has damaged during K3s' first start. K3s does not sync them, and creates them
-# again only if they are missing.
-boot_repair() {
-	boot_file=$(readlink "$boot_data/data/current")
+# K3s does not sync the programs that it unpacks, and unpacks them again only if their directory is missing.
+boot_repair_programs() {
+	command -v sha256sum >/dev/null || return 0
+	boot_file=$(readlink "$boot_data/data/current") || return 0
 	boot_file=$boot_data/data/${boot_file##*/}
-	if command -v sha256sum >/dev/null && [ -e "$boot_file/bin/.sha256sums" ] && ! (cd "$boot_file/bin" && sha256sum -c .sha256sums) >/dev/null 2>&1; then
-		boot_stop
-		rm -rf "$boot_file"
-	fi
+	[ -e "$boot_file/bin/.sha256sums" ] || return 0
+	! (cd "$boot_file/bin" && sha256sum -c .sha256sums) >/dev/null 2>&1 || return 0
+	boot_stop
+	rm -rf "$boot_file"
+}
+
+# boot_repair_data deletes the files that a power failure has damaged during K3s' first start. K3s creates them again if they are missing.
+boot_repair_data() {
 	[ -z "$(boot_find_empty)" ] || {
 		boot_stop
 		boot_find_empty -exec rm {} +
 	}
+	! boot_has_unusable_etcd || {
+		boot_stop
+		! boot_has_unusable_etcd || rm -rf "$boot_data/server/db/etcd/member"
+	}
+}
+
+# K3s cannot start with an etcd that it has created, but in which it has not stored the cluster's keys. It stores them before it serves
+# any client, so that etcd has no data. Only a first server that has never been ready can have one.
+boot_has_unusable_etcd() {
+	[ -e "$boot_dir/first.sh" ] && [ ! -e /etc/rancher/k3s/config.yaml.d/90-join.yaml ] && [ -d "$boot_data/server/db/etcd/member/wal" ] || return
+	grep -qs /bootstrap/ "$boot_data/server/db/etcd/member/snap/db"
+	[ $? = 1 ]
 }
 
 boot_find_empty() {
-	find "$boot_data/server/tls" "$boot_data/server/cred" "$boot_data/server/db/etcd/name" /etc/rancher/node/id -type f -size 0 "$@" 2>/dev/null
+	find "$boot_data/server/tls" "$boot_data/server/cred" "$boot_data/server/db/etcd/name" "$boot_data"/agent/*.key "$boot_data"/agent/*.crt \
+		/etc/rancher/node/id -type f -size 0 "$@" 2>/dev/null
 }
 
 boot_stop() {
-	! boot_has_systemd || systemctl stop "$boot_service"
+	if boot_has_systemd; then
+		systemctl stop "$boot_service"
+	else
+		rc-service "$boot_service" stop
+	fi
 }
 
+boot_repair_programs
 # The installation is not repeated after a reboot once K3s has started, because a server then has data. The installed files
 # are synced first, so that they survive a power failure.
 if [ ! -e "$boot_dir/started" ]; then
@@ -286,7 +310,7 @@ if [ ! -e "$boot_dir/started" ]; then
 	: >"$boot_dir/started"
 	sync
 else
-	boot_repair
+	boot_repair_data
 fi
 boot_start || boot_fail "$boot_service could not be started"
 boot_try=0

@@ -48,13 +48,19 @@ echo "Managed etcd cluster membership has been reset, restart"`)
 func TestScript_ResumesFromItsPerBootScriptAfterLostWrites(t *testing.T) {
 	tier.Extended(t)
 	t.Parallel()
-	const perBoot = "/var/lib/cloud/scripts/per-boot/k3s-bootstrap"
+	const perBoot, unit = "/var/lib/cloud/scripts/per-boot/k3s-bootstrap", "/etc/systemd/system/k3s.service"
 	h, m := taskhost.NewUnused(t), testMachine(FirstServer)
 	require.NoError(t, yaml.Unmarshal([]byte("{scriptPath: /test/install.sh, environment: {INSTALL_K3S_BIN_DIR: /var/bin}}"), &m.Install))
 	m.CAFiles = []File{{Path: dataDir + "/server/tls/server-ca.key", Content: []byte("key\n")}}
+	m.Files = []File{{Path: "/etc/hosts", Content: []byte("added\n"), Append: true}}
+	m.PreCommands = []string{"/var/bin/k3s check-config"}
 	m.PostCommands = []string{"echo after >/etc/after"}
 	plan := planOf(t, m)
 	h.OfferUnsyncedK3s()
+	// The image has the binary, so the user's command unpacks K3s before the installation.
+	h.Run("sh", "/test/install.sh")
+	h.Remove(unit)
+	h.Write("/etc/hosts", "own\n")
 	h.Write("/var/lib/cloud/data/instance-id", "i-1\n")
 	h.Write("/var/lib/cloud/scripts/per-boot/other", "")
 	boot := func() {
@@ -76,7 +82,7 @@ func TestScript_ResumesFromItsPerBootScriptAfterLostWrites(t *testing.T) {
 	boot()
 	for _, cut := range cuts {
 		if cut.Files("/var")[perBoot] == "" {
-			assert.NoFileExists(t, cut.Path("/var/bin/k3s"), "%s: K3s was installed before the bootstrap could resume", cut.Step)
+			assert.NoFileExists(t, cut.Path(unit), "%s: K3s was installed before the bootstrap could resume", cut.Step)
 			continue
 		}
 		cut.OfferUnsyncedK3s()

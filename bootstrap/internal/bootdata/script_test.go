@@ -210,6 +210,32 @@ done >>/root/synced; echo >>/root/synced`)
 	require.Equal(t, strings.Join([]string{script, installed, started, started, installed, ""}, "\n"), c.Read("/root/synced"))
 }
 
+func TestScript_ResumesByDeletingOnlyAnEtcdThatNeverHadData(t *testing.T) {
+	t.Parallel()
+	const database = dataDir + "/server/db/etcd/member/snap/db"
+	for name, tc := range map[string]struct {
+		role                Role
+		content             string
+		wasReady, isDeleted bool
+	}{
+		"a first start without keys": {role: FirstServer, content: "\x00meta\x00", isDeleted: true},
+		"a first start with keys":    {role: FirstServer, content: "\x00/bootstrap/0123\x00"},
+		"a server that was ready":    {role: FirstServer, wasReady: true},
+		"a joining server":           {role: JoiningServer},
+	} {
+		c := computer.New(t)
+		c.Write(Dir+"/started", "", 0o600)
+		c.Write(dataDir+"/server/db/etcd/member/wal/0.wal", "", 0o600)
+		c.Write(database, tc.content, 0o600)
+		if tc.wasReady {
+			c.Write(joinedPath, "", 0o600)
+		}
+		log, err := bootstrap(t, c, testMachine(tc.role))
+		require.NoError(t, err, log)
+		require.Equal(t, tc.isDeleted, !c.Exists(database), name)
+	}
+}
+
 func TestScript_BeginsNoSecondCluster(t *testing.T) {
 	t.Parallel()
 	for _, program := range []string{"curl", "wget"} {

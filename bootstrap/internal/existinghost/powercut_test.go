@@ -133,3 +133,20 @@ func TestCleanup_OfAnUnfinishedInstallationAcceptsAReadOnlyDirectory(t *testing.
 	assert.Empty(t, h.cleanUp(""))
 	assert.Equal(t, before, h.files())
 }
+
+func TestRender_KeepsAnEditOfAnAppendedFileInTheNextAttempt(t *testing.T) {
+	t.Parallel()
+	const added = "tmpfs /scratch tmpfs defaults 0 0\n"
+	h, m := newHost(t), machine("a")
+	h.Write("/etc/fstab", "UUID=2 /opt ext4 ro 0 2\n")
+	h.Write("/test/opt/.keep", "")
+	h.Mounts = []string{"--ro-bind", h.Path("/test/opt"), "/opt"}
+	m.Files = []bootdata.File{{Path: "/etc/fstab", Content: []byte(added), Append: true}, {Path: "/opt/tool.conf", Content: []byte("x\n")}}
+	require.Contains(t, h.provision(m), "Make its directory writable")
+
+	const edited = "UUID=2 /opt ext4 rw 0 2\nUUID=3 /srv ext4 defaults 0 2\n" + added
+	h.Write("/etc/fstab", edited)
+	h.Mounts[0] = "--bind"
+	require.Empty(t, h.provision(m))
+	assert.Equal(t, edited, h.Read("/etc/fstab"))
+}

@@ -29,8 +29,13 @@ write_file() {
 		sync "$record/path"
 	fi
 	[ -z "$3" ] || (umask 077 && : >>"$2" && chmod "$3" "$2")
-	# An append does not truncate the file, because the host may need it to boot.
-	if [ "$5" = append ]; then file_content "$5" "$6" "$7" 1<>"$2"; else file_content "$5" "$6" "$7" >"$2"; fi
+	if [ "$5" = replace ]; then
+		file_content "$5" "$6" "$7" >"$2"
+	elif has_lost_write "$2" "$record"; then
+		# A file with different content already has the text, and may have been edited since. An append does not truncate the
+		# file, because the host may need it to boot.
+		file_content "$5" "$6" "$7" 1<>"$2"
+	fi
 	[ -z "$4" ] || chown -- "$4" "$2"
 	# chown clears the setuid bit.
 	[ -z "$3" ] || chmod "$3" "$2"

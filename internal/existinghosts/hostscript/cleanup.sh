@@ -158,11 +158,6 @@ if [ -e "$state/virtual-ip" ]; then
 	done
 fi
 
-# has_lost_write reports whether a power failure has left $path empty, or with zeros in place of the appended text.
-has_lost_write() {
-	[ ! -s "$path" ] || tr -d '\000' <"$path" | cmp -s - "$record/previous"
-}
-
 # A file that existed before is restored, unless it was edited after the bootstrap.
 for record in $(find "$state/files" -mindepth 1 -maxdepth 1 | sort -r); do
 	[ -s "$record/path" ] || continue
@@ -171,7 +166,7 @@ for record in $(find "$state/files" -mindepth 1 -maxdepth 1 | sort -r); do
 		rm -f "$path"
 	elif [ ! -e "$path" ]; then
 		continue
-	elif [ ! -e "$record/written" ] || cmp -s "$record/written" "$path" || has_lost_write; then
+	elif [ ! -e "$record/written" ] || cmp -s "$record/written" "$path" || has_lost_write "$path" "$record"; then
 		cp -p "$record/previous" "$path"
 	fi
 done

@@ -96,6 +96,11 @@ add_durably() {
 	grep -qsxF "$2" "$3/$1" || write_durably "$1" "$(cat "$3/$1" 2>/dev/null || true; printf '%s\n' "$2")" "$3"
 }
 
+# has_lost_write PATH RECORD reports whether a file is empty, or has only its previous content and zeros, as a power failure can leave it.
+has_lost_write() {
+	[ ! -s "$1" ] || [ "$(tr -d '\000' <"$1" | cksum)" = "$({ [ ! -e "$2/previous" ] || tr -d '\000' <"$2/previous"; } | cksum)" ]
+}
+
 # first_file PATH... prints one of the files at or below the paths, or nothing.
 first_file() {
 	find -H "$@" ! -type d 2>/dev/null | head -n 1

@@ -39,9 +39,6 @@ const (
 	checkInternet = "Check the host's DNS, proxy and access to the internet"
 	bootstrapLog  = "/var/lib/cluster-api-k3s/bootstrap.log"
 
-	// emptyDatastore is the error of each later start if the first one has created etcd, but has ended before it stored the cluster's keys.
-	emptyDatastore = "no bootstrap data found in datastore"
-
 	// minExits is the number of equal exits from which K3s counts as unable to start.
 	minExits = 3
 )
@@ -55,6 +52,9 @@ var (
 	configurationError = regexp.MustCompile(`unknown flag: --|flag provided but not defined|invalid argument .* for .* flag|invalid flag use;|` +
 		`^invalid (cluster-cidr|service-cidr|cluster-dns|port range|tls-min-version|tls-cipher-suites|egress-selector-mode)|` +
 		`unrecognized feature gate|failed to validate kubelet (flags|configuration)|critical configuration value mismatch`)
+
+	// emptyDatastore matches the error of each later start if the first one has created etcd, but has ended before it stored the cluster's keys.
+	emptyDatastore = regexp.MustCompile(`no bootstrap data found in datastore|failed to read consistent index`)
 
 	// hostError is like configurationError, for the host's kernel and architecture.
 	hostError = regexp.MustCompile(`(?i)failed to find \w+ cgroup|not run on a host using cgroup v1|exec format error`)
@@ -183,7 +183,7 @@ func (r *Report) judgeService(h Host) {
 		// In a recovery, the host also has the previous server's data.
 		f.Remedy = "Correct the cause, and erase only this attempt: cancel a recovery, delete the Machine of a joining server, or start a new cluster over"
 		// After a power cut, the log has no earlier exit.
-		if !strings.Contains(h.FirstExit, emptyDatastore) {
+		if !emptyDatastore.MatchString(h.FirstExit) {
 			f.Quote = messageOf(h.FirstExit)
 		}
 	case len(h.Exits) > 0 && (h.Restarts > 0 || h.State == "failed"):
@@ -209,7 +209,7 @@ func (r *Report) judgeService(h Host) {
 
 // hasFailedItsFirstStart is false for a server that has worked, because the same error then means that its data is damaged.
 func (h Host) hasFailedItsFirstStart() bool {
-	return !h.Bootstrapped && h.keepsExiting() && strings.Contains(h.Exits[len(h.Exits)-1], emptyDatastore)
+	return !h.Bootstrapped && h.keepsExiting() && emptyDatastore.MatchString(h.Exits[len(h.Exits)-1])
 }
 
 func (h Host) keepsExiting() bool {

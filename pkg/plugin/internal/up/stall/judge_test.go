@@ -19,6 +19,8 @@ const (
 	noServer    = logTime + `level=fatal msg="Error: preparing server: failed to get CA certs: Get \"https://192.0.2.10:6443/cacerts\": dial tcp: i/o timeout"`
 	noKeys      = logTime + `level=fatal msg="Error: preparing server: failed to bootstrap cluster data: failed to reconcile with local datastore: ` +
 		`no bootstrap data found in datastore - check server token value and verify datastore integrity"`
+	noIndex = logTime + `level=fatal msg="Error: preparing server: failed to bootstrap cluster data: failed to reconcile with local datastore: ` +
+		`failed to create temporary datastore client: failed to read consistent index"`
 	noPlugin = "container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized"
 	tainted  = "0/1 nodes are available: 1 node(s) had untolerated taint(s). no new claims to deallocate, preemption: 0/1 nodes are available."
 	notFound = `rpc error: code = NotFound desc = failed to pull and unpack image "r/i:1": failed to resolve reference "r/i:1": r/i:1: not found`
@@ -73,6 +75,7 @@ func TestJudge_ExplainsAHost(t *testing.T) {
 			verdict{"before it stored the cluster's keys: apiserver exited: unknown flag: --no-such-flag. Correct the cause, and erase", true},
 		},
 		"an interrupted first start": {with(exiting(noKeys), func(h *Host) { h.FirstExit = noKeys }), verdict{"the cluster's keys: . Correct", true}},
+		"an etcd without a commit":   {with(exiting(noIndex), func(h *Host) { h.FirstExit = noIndex }), verdict{"the cluster's keys: . Correct", true}},
 		"a server that has worked":   {with(exiting(noKeys), func(h *Host) { h.Bootstrapped = true }), verdict{"last exited with: preparing server", false}},
 		"waits for its turn": {
 			Host{Service: "k3s", State: "activating", LastError: logTime + `level=info msg="Waiting for other members to finish joining etcd cluster: too many learner members"`},
