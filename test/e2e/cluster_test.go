@@ -30,10 +30,12 @@ import (
 	infrav1 "github.com/capk3s/capk3s/test/sandbox/api/v1beta1"
 )
 
-const version = "v1.36.3+k3s1"
+const (
+	version = "v1.36.3+k3s1"
 
-// patience is how long a step may take on a busy machine with two cores. TestVM raises it for an emulated host.
-var patience = 15 * time.Minute
+	// patience is how long a step may take on a busy machine with two cores.
+	patience = 15 * time.Minute
+)
 
 // cluster is a workload cluster under test.
 type cluster struct {

@@ -28,6 +28,8 @@ type dockerCluster struct {
 	user *quickstart.User
 	// vm is nil unless host 1 is a virtual machine. Only runOn supports it.
 	vm *environment.VM
+	// variables are shell assignments with which applyTemplate runs clusterctl.
+	variables string
 }
 
 // prepare creates the namespace of a cluster. The cluster is deleted when the test ends.
@@ -53,11 +55,11 @@ func (c *dockerCluster) applyTemplate(flavor string, want clusterSpec, edits ...
 		kustomization += fmt.Sprintf("- {target: {kind: %s}, patch: %q}\n", e.kind, "{kind: Any, metadata: {name: any}, spec: "+e.spec+"}")
 	}
 	c.user.Run(c.t.(*testing.T), fmt.Sprintf(`curl -fsSLo template.yaml %s/cluster-template-%s.yaml
-MANAGEMENT_NODE_IP=%s clusterctl generate cluster %s --target-namespace %s --from template.yaml \
+MANAGEMENT_NODE_IP=%s %s clusterctl generate cluster %s --target-namespace %s --from template.yaml \
   --kubernetes-version %s --control-plane-machine-count %d --worker-machine-count %d >cluster.yaml
 cat >kustomization.yaml <<'END'
 %sEND
-kubectl apply -k .`, quickstart.Downloads, flavor, c.managementNode(), c.name, c.namespace, want.Version, want.Servers, want.Workers, kustomization))
+kubectl apply -k .`, quickstart.Downloads, flavor, c.managementNode(), c.variables, c.name, c.namespace, want.Version, want.Servers, want.Workers, kustomization))
 }
 
 // managementNode returns the address at which workers reach the node ports of the management cluster.

@@ -126,11 +126,11 @@ func (c *upCluster) testOperations(t *testing.T, s *dockerSuite, want *clusterSp
 	assert.Equal(t, machines, c.machineUIDs())
 }
 
-func (c *upCluster) testRestart(t *testing.T, want clusterSpec) {
+func (c *siteCluster) testRestart(t *testing.T, want clusterSpec) {
 	c.scenario(t, "restart after the token Secret was deleted", func() {
 		token, runs := c.tokenSecret(), c.k3sRunsOn("host-1")
 		require.NoError(c.t, c.at.Client.Delete(c.t.Context(), token))
-		c.run("clusterctl rollout restart lab; clusterctl rollout status lab --timeout " + patience.String())
+		c.runAsUser("clusterctl rollout restart my-cluster; clusterctl rollout status my-cluster --timeout " + patience.String())
 		c.reconnect()
 		c.awaitSpec(want)
 		assert.Equal(c.t, token.Data["value"], c.tokenSecret().Data["value"])

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"golang.org/x/crypto/ssh/knownhosts"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/capk3s/capk3s/test/environment"
 	"github.com/capk3s/capk3s/test/sshserver"
@@ -19,25 +20,56 @@ import (
 const dataDir = "/var/lib/rancher/k3s"
 
 // TestVM runs the whole life of a cluster on one host with its own kernel. The cluster has the flavor's defaults.
+//
+// An emulated host is too slow for the providers' probes and leases. "up" then stops after its first server, and the providers of a
+// management cluster run the life of a second cluster on that host.
 func TestVM(t *testing.T) {
 	if runtime.GOARCH != "amd64" {
 		t.Skip("the virtual machine needs an amd64 computer")
 	}
 	s := newRealSuite(t)
-	c, want := s.prepareVM(t), clusterSpec{Servers: 1, Version: s.previous}
+	c, files := s.prepareVM(t)
 	const up = "clusterctl k3s up lab --servers pi1 -f lab.yaml"
 	c.scenario(t, "power cuts during the first start of K3s", func() {
 		c.writeVMManifest()
 		for _, file := range []string{
-			"/etc/systemd/system/k3s.service", dataDir + "/data/current/bin/k3s", dataDir + "/server/db/etcd/member/snap/db", "/run/flannel/subnet.env",
+			"/etc/systemd/system/k3s.service", dataDir + "/data/current/bin/k3s", dataDir + "/server/db/etcd/member/snap/db", dataDir + "/agent/kubelet.kubeconfig",
 		} {
 			c.run("setsid " + up + " >up.log 2>&1 & echo $! >up.pid")
-			c.cutPowerWhen("[ -e "+file+" ]", func() { c.run("kill -s KILL -- -$(cat up.pid) || true; cat up.log") })
+			c.cutPowerWhen("[ -s "+file+" ]", func() { c.run("kill -s KILL -- -$(cat up.pid) || true; cat up.log") })
 		}
-		assert.Contains(c.t, c.run(up), "is ready, and manages itself")
-		c.attach()
-		c.awaitSpec(want)
+		c.interrupt(up, "Started the first server")
+		c.runOn("host-1", "until k3s kubectl wait nodes --all --for=condition=Ready; do sleep 1; done")
 	})
+	isEmulated := c.runOn("host-1", "systemd-detect-virt") == "qemu"
+	if !isEmulated {
+		c.scenario(t, "up", func() {
+			assert.Contains(c.t, c.run(up), "is ready, and manages itself")
+			c.attach()
+		})
+		c.testLifeOfVM(t, s)
+	}
+	c.scenario(t, "down", func() {
+		require.NoError(c.t, c.vm.SaveLogs(c.t.Context()))
+		c.run("echo y | clusterctl k3s down lab")
+		c.requireCleanAfterPowerCut()
+		assert.Equal(c.t, c.authorizedKeys, c.runOn("host-1", "cat /home/admin/.ssh/authorized_keys"))
+	})
+	if isEmulated {
+		managed := s.createOnVM(t, c, files)
+		managed.testLifeOfVM(t, s)
+		managed.scenario(t, "deletion", func() {
+			managed.remove()
+			managed.awaitHost(1, clusterv1.ReadyReason)
+			managed.requireCleanAfterPowerCut()
+		})
+	}
+}
+
+// testLifeOfVM operates a new cluster of the previous release, whose only server is the virtual machine.
+func (c *siteCluster) testLifeOfVM(t *testing.T, s *dockerSuite) {
+	want := clusterSpec{Servers: 1, Version: s.previous}
+	c.awaitSpec(want)
 	c.scenario(t, "a Pod with a volume", func() {
 		c.runWriters("pi1")
 		assert.Equal(c.t, "cgroup2fs", c.runOn("host-1", "stat -fc %T /sys/fs/cgroup"))
@@ -70,19 +102,18 @@ func TestVM(t *testing.T) {
 		c.awaitReturn(want)
 		c.eventually("the end of the rotation", func(context.Context) error { return c.checkRotationPhase("Completed") })
 		assert.NotEqual(c.t, previous, c.tokens())
-		c.run("clusterctl k3s token verify lab")
-	})
-	c.scenario(t, "down", func() {
-		require.NoError(c.t, c.vm.SaveLogs(c.t.Context()))
-		c.run("echo y | clusterctl k3s down lab")
-		c.cutPowerWhen("true", func() {})
-		assert.Equal(c.t, c.authorizedKeys, c.runOn("host-1", "cat /home/admin/.ssh/authorized_keys"))
-		assert.Empty(c.t, c.runOn("host-1", `find /etc /usr/local /var/lib ! -type d | grep -E 'k3s|rancher|kubelet|cluster-api' | grep -v '^/var/lib/systemd/' || true`))
+		c.clusterctl("token", "verify", c.name)
 	})
 }
 
-// prepareVM is [dockerSuite.prepareUp] for a virtual machine, which is host 1.
-func (s *dockerSuite) prepareVM(t *testing.T) *upCluster {
+func (c *siteCluster) requireCleanAfterPowerCut() {
+	c.t.Helper()
+	c.cutPowerWhen("true", func() {})
+	assert.Empty(c.t, c.runOn("host-1", `find /etc /usr/local /var/lib ! -type d | grep -E 'k3s|rancher|kubelet|cluster-api' | grep -v '^/var/lib/systemd/' || true`))
+}
+
+// prepareVM is [dockerSuite.prepareUp] for a virtual machine, which is host 1. files writes known_hosts and id_ed25519.
+func (s *dockerSuite) prepareVM(t *testing.T) (c *upCluster, files string) {
 	t.Helper()
 	requireInputs(t, environment.CertManagerVariable, environment.CoreDNSVariable, environment.LocalPathVariable)
 	key := sshserver.NewKey(t)
@@ -95,28 +126,39 @@ func (s *dockerSuite) prepareVM(t *testing.T) *upCluster {
 	require.NoError(t, err)
 	t.Cleanup(func() { assert.NoError(t, vm.SaveLogs(context.Background())) })
 
-	c := s.newUpCluster(t, site)
+	c = s.newUpCluster(t, site)
 	c.vm = vm
-	c.logIn(1, saveAs("known_hosts", knownhosts.Line([]string{environment.VMAddress}, vm.HostKey)+"\n")+saveAs("id_ed25519", key.PEM))
-	if isEmulated := c.runOn("host-1", "systemd-detect-virt") == "qemu"; isEmulated {
-		usual := patience
-		patience *= 3
-		t.Cleanup(func() { patience = usual })
-	}
+	files = saveAs("known_hosts", knownhosts.Line([]string{environment.VMAddress}, vm.HostKey)+"\n") + saveAs("id_ed25519", key.PEM)
+	c.logIn(1, files)
+	return c, files
+}
+
+// createOnVM creates a cluster on the host of a previous one, with the providers of the management cluster.
+func (s *dockerSuite) createOnVM(t *testing.T, previous *upCluster, files string) *siteCluster {
+	t.Helper()
+	installInfrastructure(t, s.user)
+	c := &siteCluster{dockerCluster: s.prepare(t, "vm"), site: previous.site}
+	c.existingHosts, c.vm, c.version = true, previous.vm, s.previous
+	c.runAsUser(files)
+	c.addHosts("servers", 1)
+	c.variables = "CONTROL_PLANE_ENDPOINT_IP=" + environment.VMAddress
+	c.applyTemplate("existing-hosts", clusterSpec{Servers: 1, Version: c.version}, edit{"KThreesControlPlane", withoutMissingAddOns})
 	return c
 }
 
-// writeVMManifest disables only the add-ons whose images the environment lacks.
+// withoutMissingAddOns disables the add-ons whose images the environment lacks.
+const withoutMissingAddOns = "{kthreesConfigSpec: {serverConfig: {disableComponents: [traefik, metrics-server]}}}"
+
 func (c *upCluster) writeVMManifest() {
 	c.t.Helper()
-	patch := kustomizePatch("KThreesControlPlane", "spec: {kthreesConfigSpec: {serverConfig: {disableComponents: [traefik, metrics-server]}}}")
+	patch := kustomizePatch("KThreesControlPlane", "spec: "+withoutMissingAddOns)
 	c.run("clusterctl k3s up lab --servers pi1 --dry-run --version " + c.version + " >printed.yaml\n" +
 		saveAs("kustomization.yaml", "resources: [printed.yaml]\npatches:\n"+patch) + "kubectl kustomize >lab.yaml")
 }
 
 // cutPowerWhen kills the virtual machine as soon as a shell condition holds, calls meanwhile, and boots it again. The journal is committed
 // just before, so that the files that were not synced are empty.
-func (c *upCluster) cutPowerWhen(condition string, meanwhile func()) {
+func (c *siteCluster) cutPowerWhen(condition string, meanwhile func()) {
 	c.t.Helper()
 	c.runOn("host-1", "until "+condition+"; do sleep 0.1; done; touch /var/commit; sync /var/commit")
 	c.vm.Kill()
@@ -127,10 +169,10 @@ func (c *upCluster) cutPowerWhen(condition string, meanwhile func()) {
 }
 
 // awaitReturn waits until the cluster and its providers work again after a boot.
-func (c *upCluster) awaitReturn(want clusterSpec) {
+func (c *siteCluster) awaitReturn(want clusterSpec) {
 	c.t.Helper()
 	c.runOn("host-1", "until systemctl is-active k3s; do sleep 1; done")
-	c.run("clusterctl rollout status lab --timeout " + patience.String())
+	c.runAsUser("clusterctl rollout status my-cluster --timeout " + patience.String())
 	c.reconnect()
 	c.awaitSpec(want)
 }
