@@ -92,7 +92,7 @@ func (s *scope) credentialsReport() *credentials.Report {
 	report := &credentials.Report{
 		Result: s.credentials, Cluster: s.Cluster, Record: s.record, Now: s.now, EmbeddedEtcd: s.embeddedEtcd(),
 		EndpointErr: endpointInCertificates(s), UploadErr: noRecentUploadFailure(s), Rotation: s.ControlPlane.Status.Token.Rotation,
-		ServesPreviousCAs: s.workload.PreviousCAs, MachineExpiry: s.expiryWarning(),
+		ServesPreviousCAs: s.workload.PreviousCAs, UnconfirmedCAs: s.unconfirmedCAs, MachineExpiry: s.expiryWarning(),
 	}
 	if drift := tokenOpensDatastore(s); drift != nil {
 		report.TokenErr = drift
@@ -140,11 +140,12 @@ func planCARotation(s *scope, p *plan) {
 		// A server that joins while etcd has no quorum gets the CAs from the disk of an older server, so replace it too.
 		p.record = s.draftRecord()
 		p.record.FormerCAs = s.staleCAs
-	case s.workload.PreviousCAs || s.workload.CAsErr != nil:
+	case s.workload.PreviousCAs || s.workload.CAsErr != nil || s.unconfirmedCAs != nil:
 		p.requeue(slowPoll)
 	default:
 		p.record = s.draftRecord()
 		p.record.FormerCAs = nil
+		p.endsCARotation = true
 	}
 }
 

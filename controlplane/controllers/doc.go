@@ -11,6 +11,7 @@
 //
 //	scope.go           reads the management cluster
 //	workload.go        reads the workload cluster
+//	server_address.go  selects the address at which a server is probed
 //	etcd_health.go     probes the etcd members
 //	credentials.go     reconciles the token, the CAs and the kubeconfig, and plans CA rotations
 //	spec_check.go      validates the spec

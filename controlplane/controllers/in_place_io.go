@@ -147,6 +147,7 @@ func (r *Reconciler) reportUpdatePhase(s *scope, next inplace.Record) {
 	switch last := s.inPlace.record; {
 	case next.Phase == last.Phase:
 	case next.Phase == inplace.Switching:
+		r.reportUnchecked(s, "each server responds before the next one restarts")
 		r.writer(s).Event(next.Machine, corev1.EventTypeNormal, "UpdatingInPlace", "Update", "Restarting Machine %s with %s", next.Machine, next.Describe())
 	case next.Phase == inplace.CleaningUp && last.Phase == inplace.Committing && next.Failure == inplace.Status{}:
 		r.writer(s).Event(next.Machine, corev1.EventTypeNormal, "UpdatedInPlace", "Update", "Updated Machine %s to %s", next.Machine, next.Describe())

@@ -65,6 +65,9 @@ type plan struct {
 	// saved only if the upload succeeds.
 	uploadCAs bool
 
+	// endsCARotation is true if [plan.record] completes a CA rotation.
+	endsCARotation bool
+
 	// release is the list of Machines whose pre-terminate hook can now be removed. All of these Machines are being deleted.
 	release []*clusterv1.Machine
 

@@ -93,6 +93,9 @@ type scope struct {
 	// rotation has replaced all older Machines.
 	staleCAs []string
 
+	// unconfirmedCAs says why the CAs of a server could not be read at that time. It is nil if all servers have responded.
+	unconfirmedCAs error
+
 	// unreachableSince is when the workload cluster became unreachable, or zero if the last read succeeded.
 	unreachableSince time.Time
 

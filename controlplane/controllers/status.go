@@ -38,6 +38,9 @@ func (r *Reconciler) report(ctx context.Context, s *scope, p *plan) error {
 	r.reportInitialized(s, p)
 	reportToken(s, p)
 	r.reportCredentials(s)
+	if p.endsCARotation {
+		r.reportUnchecked(s, "each server uses the new CAs")
+	}
 	r.reportEtcd(s)
 	r.reportWaits(ctx, s, p)
 	for _, c := range computeConditions(s, p) {

@@ -17,6 +17,7 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
 	"github.com/capk3s/capk3s/internal/operation"
 	"github.com/capk3s/capk3s/internal/text"
+	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/pkg/snapshot"
 )
@@ -107,7 +108,7 @@ func (s *scope) rotationServers() []rotation.Server {
 		case !view.NodeReady(machine):
 			server.Err = errors.New("the Node is not ready")
 		default:
-			server.Address, server.Err = supervisorAddress(node, config)
+			server.Address, server.Err = supervisorAddress(node, config, k3s.EndpointOf(s.Cluster))
 			server.Host = s.taskHost(name, node, machine.Spec.Version)
 		}
 		servers = append(servers, server)

@@ -4,9 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/netip"
 	"slices"
-	"strconv"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -135,7 +133,7 @@ func (s *scope) mayReachRemovedServer() bool {
 }
 
 // readServerCAs finds the servers that use the previous CAs although they were created during a CA rotation. The check at the
-// endpoint reaches only one server. A server that cannot be reached individually is assumed to have the new CAs.
+// endpoint reaches only one server.
 func (s *scope) readServerCAs(ctx context.Context, serverCA string) {
 	if !s.reachesEachServer() {
 		return
@@ -151,14 +149,25 @@ func (s *scope) readServerCAs(ctx context.Context, serverCA string) {
 	// Replacing the servers helps only if the datastore has the new CAs, which a server that uses them proves.
 	anyCurrent := slices.ContainsFunc(servers, func(server rotation.Server) bool { return server.Err == nil })
 	for _, server := range servers {
-		if anyCurrent && errors.Is(server.Err, errPreviousCAs) {
+		switch isStale := errors.Is(server.Err, errPreviousCAs); {
+		case isStale && anyCurrent:
 			s.staleCAs = append(s.staleCAs, server.Name)
+		case !isStale && server.Err != nil && !server.Leaving && s.unconfirmedCAs == nil:
+			s.unconfirmedCAs = fmt.Errorf("Machine %s: %w", server.Name, server.Err)
 		}
 	}
 }
 
 func (s *scope) reachesEachServer() bool {
 	return operation.ReachesEachServer(s.Replicas(), s.serverConfig(""))
+}
+
+// reportUnchecked warns that an operation has omitted its check of each server, unless [scope.reachesEachServer].
+func (r *Reconciler) reportUnchecked(s *scope, check string) {
+	if len(s.Machines) > 1 && !s.reachesEachServer() {
+		r.event(s, corev1.EventTypeWarning, "ServersNotChecked", "Probe",
+			"Could not check that %s, because the K3s setting egress-selector-mode is pod. Check it on the servers", check)
+	}
 }
 
 // serverConfig returns the K3s settings of a Machine's server, as far as they are known. If the Machine has no
@@ -169,31 +178,6 @@ func (s *scope) serverConfig(machine string) k3s.Config {
 		spec = &config.Spec
 	}
 	return s.dropIns.ServerSettings(s.Cluster, spec)
-}
-
-// supervisorAddress returns the address at which the other servers reach a server's supervisor.
-func supervisorAddress(node *corev1.Node, config k3s.Config) (netip.AddrPort, error) {
-	port, err := strconv.ParseUint(config.Effective("https-listen-port"), 10, 16)
-	if err != nil {
-		return netip.AddrPort{}, errors.New("the setting https-listen-port is not a port number")
-	}
-	if bound := boundAddress(config); bound.IsValid() {
-		return netip.AddrPortFrom(bound, uint16(port)), nil
-	}
-	for _, address := range node.Status.Addresses {
-		if ip, err := netip.ParseAddr(address.Address); err == nil && address.Type == corev1.NodeInternalIP {
-			return netip.AddrPortFrom(ip, uint16(port)), nil
-		}
-	}
-	return netip.AddrPort{}, errors.New("the Node has no internal IP address")
-}
-
-// boundAddress returns the only address on which a server's supervisor listens, or the zero value if it listens on all.
-func boundAddress(config k3s.Config) netip.Addr {
-	if bound, err := netip.ParseAddr(config.Effective("bind-address")); err == nil && !bound.IsUnspecified() {
-		return bound
-	}
-	return netip.Addr{}
 }
 
 // readSnapshots reads the list of etcd snapshots from K3s. If the list is unchanged or cannot be read, the scope keeps the

@@ -44,6 +44,9 @@ type Report struct {
 	// ServesPreviousCAs is true if the server at the endpoint was seen to use the old CAs.
 	ServesPreviousCAs bool
 
+	// UnconfirmedCAs names a server whose CAs could not be read at the end of a rotation, and the cause. It is nil if there is none.
+	UnconfirmedCAs error
+
 	// MachineExpiry is the warning about Machines whose certificates expire soon, or empty.
 	MachineExpiry string
 }
@@ -124,6 +127,8 @@ func (r *Report) rotationProgress() string {
 		return "Rolling out the servers that use the previous CAs: " + r.WithPreviousCAs
 	case len(r.Record.FormerCAs) > 0 && r.ServesPreviousCAs:
 		return "A server behind the endpoint still uses the previous CAs. Restart K3s on that server to load the new ones"
+	case len(r.Record.FormerCAs) > 0 && r.UnconfirmedCAs != nil:
+		return "Waiting for each server to confirm that it uses the new CAs. " + r.UnconfirmedCAs.Error()
 	case len(r.Record.FormerCAs) > 0:
 		return "Waiting for a reachable server to confirm that it uses the new CAs"
 	}
