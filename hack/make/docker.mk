@@ -18,8 +18,9 @@ ONLINE ?=
 # A stamp's name includes the checksum of its script, so changing the script triggers a rebuild.
 DEBIAN_STAMP := $(CAPK3S_CACHE)/docker/stamp-$(firstword $(shell cksum $(BINARIES)/debian.sh))
 VM_STAMP := $(CAPK3S_CACHE)/vm/stamp-$(firstword $(shell cksum $(BINARIES)/vm.sh))
+CLOUD_INIT_STAMP := $(CAPK3S_CACHE)/cloud-init/stamp-$(firstword $(shell cksum $(BINARIES)/cloud-init.sh))
 
-.PHONY: test-docker test-real test-vm vm-deps test-faults bench-real docker-deps docker-binaries real-inputs
+.PHONY: test-docker test-real test-vm test-cloud-init vm-deps test-faults bench-real docker-deps docker-binaries real-inputs
 # An ordinary user's PATH may lack the directories of iptables and ldconfig.
 test-docker test-real test-vm test-faults bench-real: export override PATH := $(PATH):/usr/sbin:/sbin
 
@@ -44,6 +45,10 @@ test-real: $(if $(IS_ROOT),real-inputs) ## Run every feature on the docker provi
 # VM_ACCELERATOR=tcg emulates the processor although there is KVM, which gives a slow host.
 test-vm: $(if $(IS_ROOT),real-inputs $(VM_STAMP) vm-deps) ## Run one host's whole life in QEMU with a real K3s, as root (K3S_DIR=, VM_ACCELERATOR=)
 	$(call docker_test,4h,^TestVM$$)
+
+test-cloud-init: $(if $(IS_ROOT),test-deps $(CLOUD_INIT_STAMP)) ## Boot the bootstrap data with the cloud-init of Debian 13, as root
+	$(if $(IS_ROOT),,$(error $@ needs root, because it builds a root file system. Run: sudo make $@ PATH="$$PATH"))
+	CLOUD_INIT_ROOT=$(CAPK3S_CACHE)/cloud-init/root $(GO_TEST) -count=1 ./bootstrap/internal/cloudconfig
 
 # OPS is the number of random rounds, and SEED=0 selects a random seed. GROUP selects scenarios and rounds, such as round-7_.*.
 OPS ?= 20
@@ -77,6 +82,10 @@ vm-deps:
 
 $(VM_STAMP): | docker-deps
 	@$(BINARIES)/vm.sh $(@D)
+	@rm -f $(@D)/stamp-* && touch $@
+
+$(CLOUD_INIT_STAMP): | docker-deps
+	@$(BINARIES)/cloud-init.sh $(@D)
 	@rm -f $(@D)/stamp-* && touch $@
 
 docker-deps:

@@ -69,11 +69,12 @@ boot_append() {
 }
 
 # cloud-init renders missing instance data as a marker. The search ignores case, because a Jinja filter may change it.
+# The brackets keep cloud-init from finding the marker in this script, and warning about it.
 boot_check_rendered() {
 	for boot_file in /etc/rancher/k3s/config.yaml "$boot_dir"/*K3sCommands/*; do
-		! grep -qis CI_MISSING_JINJA_VAR/ "$boot_file" ||
+		! grep -qis 'CI_MISSING_JINJA_VAR[/]' "$boot_file" ||
 			$boot_missing "$boot_file has an expression over instance data that this machine doesn't have: $(
-				grep -aio 'CI_MISSING_JINJA_VAR/[A-Za-z0-9_]*' "$boot_file" | head -n 1
+				grep -aio 'CI_MISSING_JINJA_VAR[/][A-Za-z0-9_]*' "$boot_file" | head -n 1
 			)"
 	done
 }

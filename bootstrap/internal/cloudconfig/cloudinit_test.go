@@ -116,6 +116,19 @@ func TestBoot_SaysWhichInstanceDataAreMissing(t *testing.T) {
 	require.False(t, c.Exists("/root/installed"))
 }
 
+// cloud-init searches a rendered template for its marker of missing data. In compressed data, that includes the text of our script.
+func TestBoot_OwnScriptIsNotMistakenForMissingInstanceData(t *testing.T) {
+	t.Parallel()
+	c, m := computer.New(t), testMachine(bootdata.Worker)
+	m.Config["node-name"] = "{{ v1.local_hostname }}"
+	data, err := RenderCompressed(m, "")
+	require.NoError(t, err)
+	log, err := c.Boot(data)
+	require.NoError(t, err, log)
+	require.NotContains(t, log, "Could not render")
+	require.True(t, c.Exists(computer.Sentinel), log)
+}
+
 // The bootstrap resumes after a reboot, although cloud-init runs its data only once.
 func TestBoot_GoesOnAfterAReboot(t *testing.T) {
 	t.Parallel()

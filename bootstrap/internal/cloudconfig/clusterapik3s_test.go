@@ -106,6 +106,7 @@ func TestBoot_OldManifestGivesWhatClusterAPIK3sGave(t *testing.T) {
 	config, err := yaml.Marshal(map[string][]string{"kubelet-arg": spec.AgentConfig.KubeletArgs})
 	require.NoError(t, err)
 	theirs, ours := computer.New(t), computer.New(t)
+	theirs.MayWarn, ours.MayWarn = true, true // The spec uses missing instance data.
 	theirLog, _ := theirs.Boot(theirUserData(spec, secret, string(config)))
 	log, err := ours.Boot(render(t, machineOf(t, spec, secret)))
 	require.NoError(t, err, log)

@@ -26,6 +26,7 @@ mounts: [['nfs:/data', /opt/data, nfs, ro, '0', "0"]]
 func TestBoot_AddsTheUsersOwnConfig(t *testing.T) {
 	t.Parallel()
 	c := computer.New(t)
+	c.MayWarn = true // The user has no password to unlock.
 	c.Write("/etc/cloud/cloud.cfg", strings.Replace(c.Read("/etc/cloud/cloud.cfg"), "mounts]", "mounts, users-groups]", 1), 0o644)
 	c.Command("useradd", `printf '%s\n' "$@" >>/root/users`)
 	c.Command("passwd", "echo locked >>/root/users")

@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
+	"github.com/capk3s/capk3s/bootstrap/internal/jinja"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/test/envtest/computer"
 
@@ -245,6 +246,7 @@ func TestProperty_BytesArrive(t *testing.T) {
 		t.Run(fmt.Sprintf("CLOUDCONFIG_SEED=%d", seed), func(t *testing.T) {
 			s := generator{rand.New(rand.NewPCG(seed, 0))}.spec()
 			c := computer.New(t)
+			c.MayWarn = strings.Contains(fmt.Sprint(s.files, s.commands, s.settings), jinja.Missing)
 			c.Command("sysctl", "")
 			if os.Getuid() != 0 {
 				dropOwners(&s)
@@ -261,7 +263,7 @@ func TestProperty_BytesArrive(t *testing.T) {
 			s.requireArrived(t, c)
 			schema, err := c.Run("cloud-init", "schema", "--system")
 			require.NoError(t, err, schema)
-			require.Contains(t, schema, "Valid cloud-config: system userdata")
+			require.Regexp(t, "Valid (cloud-config: system userdata|schema user-data)", schema)
 			specs, files, commands, settings = specs+1, files+len(s.files), commands+len(s.commands), settings+2*len(s.settings)-2
 		})
 	}

@@ -2,6 +2,8 @@
 package computer
 
 import (
+	"cmp"
+	"encoding/json"
 	"fmt"
 	"os"
 	"os/exec"
@@ -9,6 +11,7 @@ import (
 	"strconv"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/capk3s/capk3s/test/programs"
@@ -17,6 +20,9 @@ import (
 // Computer is a sandbox in which the real cloud-init runs bootstrap data. The commands that reach out of a machine or
 // take long are scripts of the test.
 type Computer struct {
+	// MayWarn is true if the user's part of the data causes warnings of cloud-init.
+	MayWarn bool
+
 	t   *testing.T
 	dir string
 
@@ -38,6 +44,9 @@ const (
 
 // Sentinel tells Cluster API that the machine is bootstrapped.
 const Sentinel = "/run/cluster-api/bootstrap-success.complete"
+
+// root returns the file system whose programs a computer has. "make test-cloud-init" selects one with a current cloud-init.
+func root() string { return cmp.Or(os.Getenv("CLOUD_INIT_ROOT"), "/") }
 
 // writable are the folders that a computer has for itself; it shares all others with this machine.
 var writable = []string{"/etc", "/var", "/run", "/root", "/opt", "/usr/local/bin"}
@@ -64,12 +73,12 @@ func New(t *testing.T) *Computer {
 	c.Write("/etc/cloud/cloud.cfg", cloudCfg, 0o644)
 	c.Write("/var/lib/cloud/seed/nocloud/meta-data", fmt.Sprintf("instance-id: %s\nlocal-hostname: %s\nodd: %s\n",
 		InstanceID, Hostname, strconv.Quote(OddValue)), 0o600)
-	for _, dir := range append(writable, "/var/log", "/etc/cloud/cloud.cfg.d") {
+	for _, dir := range append(writable, "/var/log", "/etc/cloud/cloud.cfg.d", "/etc/ssl/certs") {
 		require.NoError(t, os.MkdirAll(c.Path(dir), 0o755))
 	}
-	for _, name := range []string{"/etc/os-release", "/etc/ld.so.cache", "/etc/alternatives"} {
-		if _, err := os.Stat(name); err == nil {
-			require.NoError(t, exec.Command("cp", "-rL", name, c.Path(name)).Run())
+	for _, name := range []string{"/etc/os-release", "/etc/ld.so.cache", "/etc/alternatives", "/etc/ssl/certs/ca-certificates.crt"} {
+		if _, err := os.Stat(root() + name); err == nil {
+			require.NoError(t, exec.Command("cp", "-rP", root()+name, c.Path(name)).Run())
 		}
 	}
 	c.Command("curl", "cat <<'END'\n"+installScript+"\nEND")
@@ -112,19 +121,43 @@ func (c *Computer) Exists(inside string) bool {
 }
 
 // Boot runs cloud-init's four stages. It returns what they printed, and the error of the last, in which scripts run.
+// A successful bootstrap must cause no warning, because some infrastructure providers fail a Machine for that.
 func (c *Computer) Boot(data []byte) (string, error) {
 	c.t.Helper()
 	c.Write("/var/lib/cloud/seed/nocloud/user-data", string(data), 0o600)
-	out, err := c.Run("sh", "-c",
-		"cloud-init init --local; cloud-init init; cloud-init modules --mode=config; cloud-init modules --mode=final")
+	// cloud-init warns unless its parent is process 1.
+	out, err := c.run([]string{"--as-pid-1"}, "sh", "-c",
+		"cloud-init init --local; cloud-init init; cloud-init modules --mode=config; cloud-init modules --mode=final; exit")
 	log, _ := os.ReadFile(c.Path("/var/log/cloud-init-output.log"))
+	if c.Exists(Sentinel) && !c.MayWarn {
+		assert.Empty(c.t, c.warnings(), "the warnings of cloud-init")
+	}
 	return out + string(log), err
 }
 
+// warnings returns the warnings and deprecations for which "cloud-init status" exits with 2. Versions before 23.4 record none.
+func (c *Computer) warnings() (all []string) {
+	c.t.Helper()
+	var status struct{ V1 map[string]json.RawMessage }
+	require.NoError(c.t, json.Unmarshal([]byte(c.Read("/var/lib/cloud/data/status.json")), &status))
+	for _, name := range []string{"init-local", "init", "modules-config", "modules-final"} {
+		var stage struct {
+			ByLevel map[string][]string `json:"recoverable_errors"`
+		}
+		require.NoError(c.t, json.Unmarshal(status.V1[name], &stage))
+		for _, messages := range stage.ByLevel {
+			all = append(all, messages...)
+		}
+	}
+	return all
+}
+
 // Run runs a program in the sandbox and returns what it printed.
-func (c *Computer) Run(command ...string) (string, error) {
+func (c *Computer) Run(command ...string) (string, error) { return c.run(nil, command...) }
+
+func (c *Computer) run(options []string, command ...string) (string, error) {
 	args := []string{
-		"--ro-bind", "/", "/", "--dev", "/dev", "--proc", "/proc", "--ro-bind", "/proc/sys", "/proc/sys", "--tmpfs", "/tmp", "--tmpfs", "/sys",
+		"--ro-bind", root(), "/", "--dev", "/dev", "--proc", "/proc", "--ro-bind", "/proc/sys", "/proc/sys", "--tmpfs", "/tmp", "--tmpfs", "/sys",
 		"--unshare-net", "--unshare-uts", "--unshare-ipc", "--unshare-pid", "--hostname", "machine", "--die-with-parent",
 	}
 	if os.Getuid() != 0 {
@@ -136,6 +169,7 @@ func (c *Computer) Run(command ...string) (string, error) {
 	for _, program := range c.hidden {
 		args = append(args, "--ro-bind-try", os.DevNull, program)
 	}
+	args = append(args, options...)
 	args = append(args, "env", "-i", "PATH=/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin", "LC_ALL=C.UTF-8")
 	out, err := exec.Command("bwrap", append(args, command...)...).CombinedOutput()
 	return string(out), err
@@ -146,7 +180,7 @@ func (c *Computer) Unveil(program string) {
 	c.t.Helper()
 	require.NoError(c.t, os.RemoveAll(c.Path("/usr/local/bin/"+program)))
 	for _, dir := range []string{"/usr/bin/", "/bin/"} {
-		if _, err := os.Stat(dir + program); err == nil {
+		if _, err := os.Stat(root() + dir + program); err == nil {
 			return
 		}
 	}
@@ -158,7 +192,7 @@ func (c *Computer) Hide(program string) {
 	c.t.Helper()
 	require.NoError(c.t, os.RemoveAll(c.Path("/usr/local/bin/"+program)))
 	for _, dir := range []string{"/usr/bin/", "/bin/"} {
-		if _, err := os.Stat(dir + program); err == nil {
+		if _, err := os.Stat(root() + dir + program); err == nil {
 			c.hidden = append(c.hidden, dir+program)
 		}
 	}
