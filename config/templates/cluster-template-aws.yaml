@@ -1,8 +1,16 @@
 # Amazon EC2, behind a network load balancer.
+#
+# Each long expression below yields "|-", so that the variable in the next line is text even if it looks like 123, yes or a: b.
+# It yields nothing if that variable is empty, or begins with a quote of its own. These are the variables:
+#   AWS_REGION: ${AWS_REGION}
+#   AWS_SSH_KEY_NAME: ${AWS_SSH_KEY_NAME:=""}
+#   AWS_CONTROL_PLANE_MACHINE_TYPE: ${AWS_CONTROL_PLANE_MACHINE_TYPE:=t3.large}
+#   AWS_AMI_ID: ${AWS_AMI_ID}
+#   AWS_WORKER_MACHINE_TYPE: ${AWS_WORKER_MACHINE_TYPE:=t3.large}
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
 spec:
   clusterNetwork:
     pods:
@@ -16,15 +24,17 @@ spec:
   infrastructureRef:
     apiGroup: infrastructure.cluster.x-k8s.io
     kind: AWSCluster
-    name: ${CLUSTER_NAME}
+    name: "${CLUSTER_NAME}"
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 kind: AWSCluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
 spec:
-  region: ${AWS_REGION}
-  sshKeyName: ${AWS_SSH_KEY_NAME:=""}
+  region: ${AWS_REGION/${AWS_REGION:=-}/${_UNSET_/#${AWS_REGION/${AWS_REGION#["']}/}/|-}}
+    ${AWS_REGION}
+  sshKeyName: ${AWS_SSH_KEY_NAME/${AWS_SSH_KEY_NAME:=-}/${_UNSET_/#${AWS_SSH_KEY_NAME/${AWS_SSH_KEY_NAME#["']}/}/|-}}
+    ${AWS_SSH_KEY_NAME:=""}
   controlPlaneLoadBalancer:
     loadBalancerType: nlb
     healthCheckProtocol: TCP # K3s rejects unauthenticated HTTPS health checks.
@@ -87,11 +97,14 @@ metadata:
 spec:
   template:
     spec:
-      instanceType: ${AWS_CONTROL_PLANE_MACHINE_TYPE:=t3.large}
+      instanceType: ${AWS_CONTROL_PLANE_MACHINE_TYPE/${AWS_CONTROL_PLANE_MACHINE_TYPE:=-}/${_UNSET_/#${AWS_CONTROL_PLANE_MACHINE_TYPE/${AWS_CONTROL_PLANE_MACHINE_TYPE#["']}/}/|-}}
+        ${AWS_CONTROL_PLANE_MACHINE_TYPE:=t3.large}
       iamInstanceProfile: control-plane.cluster-api-provider-aws.sigs.k8s.io
-      sshKeyName: ${AWS_SSH_KEY_NAME:=""}
+      sshKeyName: ${AWS_SSH_KEY_NAME/${AWS_SSH_KEY_NAME:=-}/${_UNSET_/#${AWS_SSH_KEY_NAME/${AWS_SSH_KEY_NAME#["']}/}/|-}}
+        ${AWS_SSH_KEY_NAME:=""}
       ami:
-        id: ${AWS_AMI_ID} # The provider selects images by Kubernetes version, and has none for K3s versions.
+        id: ${AWS_AMI_ID/${AWS_AMI_ID:=-}/${_UNSET_/#${AWS_AMI_ID/${AWS_AMI_ID#["']}/}/|-}} # The provider selects images by Kubernetes version, and has none for K3s versions.
+          ${AWS_AMI_ID}
       cloudInit:
         # If false, the bootstrap data is delivered through AWS Secrets Manager, which needs the AWS CLI in the image.
         insecureSkipSecretsManager: ${AWS_SKIP_SECRETS_MANAGER:=true}
@@ -107,12 +120,12 @@ kind: MachineDeployment
 metadata:
   name: ${CLUSTER_NAME}-md-0
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   replicas: ${WORKER_MACHINE_COUNT:=0}
   selector: {}
   template:
     spec:
-      clusterName: ${CLUSTER_NAME}
+      clusterName: "${CLUSTER_NAME}"
       version: ${KUBERNETES_VERSION}
       bootstrap:
         configRef:
@@ -131,11 +144,14 @@ metadata:
 spec:
   template:
     spec:
-      instanceType: ${AWS_WORKER_MACHINE_TYPE:=t3.large}
+      instanceType: ${AWS_WORKER_MACHINE_TYPE/${AWS_WORKER_MACHINE_TYPE:=-}/${_UNSET_/#${AWS_WORKER_MACHINE_TYPE/${AWS_WORKER_MACHINE_TYPE#["']}/}/|-}}
+        ${AWS_WORKER_MACHINE_TYPE:=t3.large}
       iamInstanceProfile: nodes.cluster-api-provider-aws.sigs.k8s.io
-      sshKeyName: ${AWS_SSH_KEY_NAME:=""}
+      sshKeyName: ${AWS_SSH_KEY_NAME/${AWS_SSH_KEY_NAME:=-}/${_UNSET_/#${AWS_SSH_KEY_NAME/${AWS_SSH_KEY_NAME#["']}/}/|-}}
+        ${AWS_SSH_KEY_NAME:=""}
       ami:
-        id: ${AWS_AMI_ID} # The provider selects images by Kubernetes version, and has none for K3s versions.
+        id: ${AWS_AMI_ID/${AWS_AMI_ID:=-}/${_UNSET_/#${AWS_AMI_ID/${AWS_AMI_ID#["']}/}/|-}} # The provider selects images by Kubernetes version, and has none for K3s versions.
+          ${AWS_AMI_ID}
       cloudInit:
         # If false, the bootstrap data is delivered through AWS Secrets Manager, which needs the AWS CLI in the image.
         insecureSkipSecretsManager: ${AWS_SKIP_SECRETS_MANAGER:=true}
@@ -163,7 +179,7 @@ kind: MachineHealthCheck
 metadata:
   name: ${CLUSTER_NAME}-control-plane
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   selector:
     matchLabels:
       cluster.x-k8s.io/control-plane: ""
@@ -178,7 +194,7 @@ kind: MachineHealthCheck
 metadata:
   name: ${CLUSTER_NAME}-md-0
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   selector:
     matchLabels:
       cluster.x-k8s.io/deployment-name: ${CLUSTER_NAME}-md-0

@@ -1,8 +1,19 @@
 # A cluster that uses the ClusterClass in clusterclass-k3s-azure.yaml. Apply that file to the same namespace first.
+#
+# Each long expression below yields "|-", so that the variable in the next line is text even if it looks like 123, yes or a: b.
+# It yields nothing if that variable is empty, or begins with a quote of its own. These are the variables:
+#   AZURE_SUBSCRIPTION_ID: ${AZURE_SUBSCRIPTION_ID}
+#   AZURE_LOCATION: ${AZURE_LOCATION}
+#   AZURE_CLUSTER_IDENTITY: ${AZURE_CLUSTER_IDENTITY:=cluster-identity}
+#   AZURE_CONTROL_PLANE_MACHINE_TYPE: ${AZURE_CONTROL_PLANE_MACHINE_TYPE:=Standard_D2s_v3}
+#   AZURE_IMAGE_OFFER: ${AZURE_IMAGE_OFFER:=ubuntu-24_04-lts}
+#   AZURE_IMAGE_SKU: ${AZURE_IMAGE_SKU:=server}
+#   AZURE_SSH_PUBLIC_KEY_B64: ${AZURE_SSH_PUBLIC_KEY_B64}
+#   AZURE_WORKER_MACHINE_TYPE: ${AZURE_WORKER_MACHINE_TYPE:=Standard_D2s_v3}
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
 spec:
   clusterNetwork:
     pods:
@@ -22,22 +33,30 @@ spec:
         replicas: ${WORKER_MACHINE_COUNT:=0}
     variables:
     - name: subscriptionID
-      value: ${AZURE_SUBSCRIPTION_ID}
+      value: ${AZURE_SUBSCRIPTION_ID/${AZURE_SUBSCRIPTION_ID:=-}/${_UNSET_/#${AZURE_SUBSCRIPTION_ID/${AZURE_SUBSCRIPTION_ID#["']}/}/|-}}
+        ${AZURE_SUBSCRIPTION_ID}
     - name: location
-      value: ${AZURE_LOCATION}
+      value: ${AZURE_LOCATION/${AZURE_LOCATION:=-}/${_UNSET_/#${AZURE_LOCATION/${AZURE_LOCATION#["']}/}/|-}}
+        ${AZURE_LOCATION}
     - name: clusterIdentity
-      value: ${AZURE_CLUSTER_IDENTITY:=cluster-identity}
+      value: ${AZURE_CLUSTER_IDENTITY/${AZURE_CLUSTER_IDENTITY:=-}/${_UNSET_/#${AZURE_CLUSTER_IDENTITY/${AZURE_CLUSTER_IDENTITY#["']}/}/|-}}
+        ${AZURE_CLUSTER_IDENTITY:=cluster-identity}
     - name: controlPlaneMachineType
-      value: ${AZURE_CONTROL_PLANE_MACHINE_TYPE:=Standard_D2s_v3}
+      value: ${AZURE_CONTROL_PLANE_MACHINE_TYPE/${AZURE_CONTROL_PLANE_MACHINE_TYPE:=-}/${_UNSET_/#${AZURE_CONTROL_PLANE_MACHINE_TYPE/${AZURE_CONTROL_PLANE_MACHINE_TYPE#["']}/}/|-}}
+        ${AZURE_CONTROL_PLANE_MACHINE_TYPE:=Standard_D2s_v3}
     - name: imageOffer
-      value: ${AZURE_IMAGE_OFFER:=ubuntu-24_04-lts}
+      value: ${AZURE_IMAGE_OFFER/${AZURE_IMAGE_OFFER:=-}/${_UNSET_/#${AZURE_IMAGE_OFFER/${AZURE_IMAGE_OFFER#["']}/}/|-}}
+        ${AZURE_IMAGE_OFFER:=ubuntu-24_04-lts}
     - name: imageSku
-      value: ${AZURE_IMAGE_SKU:=server}
+      value: ${AZURE_IMAGE_SKU/${AZURE_IMAGE_SKU:=-}/${_UNSET_/#${AZURE_IMAGE_SKU/${AZURE_IMAGE_SKU#["']}/}/|-}}
+        ${AZURE_IMAGE_SKU:=server}
     - name: controlPlaneDiskGiB
       value: ${AZURE_CONTROL_PLANE_DISK_GIB:=64}
     - name: sshPublicKeyB64
-      value: ${AZURE_SSH_PUBLIC_KEY_B64}
+      value: ${AZURE_SSH_PUBLIC_KEY_B64/${AZURE_SSH_PUBLIC_KEY_B64:=-}/${_UNSET_/#${AZURE_SSH_PUBLIC_KEY_B64/${AZURE_SSH_PUBLIC_KEY_B64#["']}/}/|-}}
+        ${AZURE_SSH_PUBLIC_KEY_B64}
     - name: workerMachineType
-      value: ${AZURE_WORKER_MACHINE_TYPE:=Standard_D2s_v3}
+      value: ${AZURE_WORKER_MACHINE_TYPE/${AZURE_WORKER_MACHINE_TYPE:=-}/${_UNSET_/#${AZURE_WORKER_MACHINE_TYPE/${AZURE_WORKER_MACHINE_TYPE#["']}/}/|-}}
+        ${AZURE_WORKER_MACHINE_TYPE:=Standard_D2s_v3}
     - name: workerDiskGiB
       value: ${AZURE_WORKER_DISK_GIB:=64}

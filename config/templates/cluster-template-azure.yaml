@@ -1,8 +1,19 @@
 # Azure, behind a public load balancer.
+#
+# Each long expression below yields "|-", so that the variable in the next line is text even if it looks like 123, yes or a: b.
+# It yields nothing if that variable is empty, or begins with a quote of its own. These are the variables:
+#   AZURE_SUBSCRIPTION_ID: ${AZURE_SUBSCRIPTION_ID}
+#   AZURE_LOCATION: ${AZURE_LOCATION}
+#   AZURE_CLUSTER_IDENTITY: ${AZURE_CLUSTER_IDENTITY:=cluster-identity}
+#   AZURE_CONTROL_PLANE_MACHINE_TYPE: ${AZURE_CONTROL_PLANE_MACHINE_TYPE:=Standard_D2s_v3}
+#   AZURE_IMAGE_OFFER: ${AZURE_IMAGE_OFFER:=ubuntu-24_04-lts}
+#   AZURE_IMAGE_SKU: ${AZURE_IMAGE_SKU:=server}
+#   AZURE_SSH_PUBLIC_KEY_B64: ${AZURE_SSH_PUBLIC_KEY_B64}
+#   AZURE_WORKER_MACHINE_TYPE: ${AZURE_WORKER_MACHINE_TYPE:=Standard_D2s_v3}
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
 spec:
   clusterNetwork:
     pods:
@@ -16,20 +27,23 @@ spec:
   infrastructureRef:
     apiGroup: infrastructure.cluster.x-k8s.io
     kind: AzureCluster
-    name: ${CLUSTER_NAME}
+    name: "${CLUSTER_NAME}"
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: AzureCluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
 spec:
-  subscriptionID: ${AZURE_SUBSCRIPTION_ID}
-  location: ${AZURE_LOCATION}
-  resourceGroup: ${CLUSTER_NAME}
+  subscriptionID: ${AZURE_SUBSCRIPTION_ID/${AZURE_SUBSCRIPTION_ID:=-}/${_UNSET_/#${AZURE_SUBSCRIPTION_ID/${AZURE_SUBSCRIPTION_ID#["']}/}/|-}}
+    ${AZURE_SUBSCRIPTION_ID}
+  location: ${AZURE_LOCATION/${AZURE_LOCATION:=-}/${_UNSET_/#${AZURE_LOCATION/${AZURE_LOCATION#["']}/}/|-}}
+    ${AZURE_LOCATION}
+  resourceGroup: "${CLUSTER_NAME}"
   identityRef:
     apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
     kind: AzureClusterIdentity
-    name: ${AZURE_CLUSTER_IDENTITY:=cluster-identity}
+    name: ${AZURE_CLUSTER_IDENTITY/${AZURE_CLUSTER_IDENTITY:=-}/${_UNSET_/#${AZURE_CLUSTER_IDENTITY/${AZURE_CLUSTER_IDENTITY#["']}/}/|-}}
+      ${AZURE_CLUSTER_IDENTITY:=cluster-identity}
   networkSpec:
     vnet:
       name: ${CLUSTER_NAME}-vnet
@@ -79,7 +93,7 @@ spec:
           bootstrap: true # It is installed in spite of the taint.
           valuesContent: |
             infra:
-              clusterName: ${CLUSTER_NAME}
+              clusterName: "${CLUSTER_NAME}"
             # Without imageTag, this chart has no image for Kubernetes 1.37 and later.
             cloudNodeManager:
               imageTag: v1.36.0
@@ -104,29 +118,33 @@ metadata:
 spec:
   template:
     spec:
-      vmSize: ${AZURE_CONTROL_PLANE_MACHINE_TYPE:=Standard_D2s_v3}
+      vmSize: ${AZURE_CONTROL_PLANE_MACHINE_TYPE/${AZURE_CONTROL_PLANE_MACHINE_TYPE:=-}/${_UNSET_/#${AZURE_CONTROL_PLANE_MACHINE_TYPE/${AZURE_CONTROL_PLANE_MACHINE_TYPE#["']}/}/|-}}
+        ${AZURE_CONTROL_PLANE_MACHINE_TYPE:=Standard_D2s_v3}
       image: # The provider's default images are selected by Kubernetes version and do not include K3s.
         marketplace:
           publisher: Canonical
-          offer: ${AZURE_IMAGE_OFFER:=ubuntu-24_04-lts}
-          sku: ${AZURE_IMAGE_SKU:=server}
+          offer: ${AZURE_IMAGE_OFFER/${AZURE_IMAGE_OFFER:=-}/${_UNSET_/#${AZURE_IMAGE_OFFER/${AZURE_IMAGE_OFFER#["']}/}/|-}}
+            ${AZURE_IMAGE_OFFER:=ubuntu-24_04-lts}
+          sku: ${AZURE_IMAGE_SKU/${AZURE_IMAGE_SKU:=-}/${_UNSET_/#${AZURE_IMAGE_SKU/${AZURE_IMAGE_SKU#["']}/}/|-}}
+            ${AZURE_IMAGE_SKU:=server}
           version: latest
       osDisk:
         osType: Linux
         diskSizeGB: ${AZURE_CONTROL_PLANE_DISK_GIB:=64}
-      sshPublicKey: ${AZURE_SSH_PUBLIC_KEY_B64} # If empty, the provider generates a new key on every ClusterClass reconcile.
+      sshPublicKey: ${AZURE_SSH_PUBLIC_KEY_B64/${AZURE_SSH_PUBLIC_KEY_B64:=-}/${_UNSET_/#${AZURE_SSH_PUBLIC_KEY_B64/${AZURE_SSH_PUBLIC_KEY_B64#["']}/}/|-}} # If empty, the provider generates a new key on every ClusterClass reconcile.
+        ${AZURE_SSH_PUBLIC_KEY_B64}
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachineDeployment
 metadata:
   name: ${CLUSTER_NAME}-md-0
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   replicas: ${WORKER_MACHINE_COUNT:=0}
   selector: {}
   template:
     spec:
-      clusterName: ${CLUSTER_NAME}
+      clusterName: "${CLUSTER_NAME}"
       version: ${KUBERNETES_VERSION}
       bootstrap:
         configRef:
@@ -145,17 +163,21 @@ metadata:
 spec:
   template:
     spec:
-      vmSize: ${AZURE_WORKER_MACHINE_TYPE:=Standard_D2s_v3}
+      vmSize: ${AZURE_WORKER_MACHINE_TYPE/${AZURE_WORKER_MACHINE_TYPE:=-}/${_UNSET_/#${AZURE_WORKER_MACHINE_TYPE/${AZURE_WORKER_MACHINE_TYPE#["']}/}/|-}}
+        ${AZURE_WORKER_MACHINE_TYPE:=Standard_D2s_v3}
       image: # The provider's default images are selected by Kubernetes version and do not include K3s.
         marketplace:
           publisher: Canonical
-          offer: ${AZURE_IMAGE_OFFER:=ubuntu-24_04-lts}
-          sku: ${AZURE_IMAGE_SKU:=server}
+          offer: ${AZURE_IMAGE_OFFER/${AZURE_IMAGE_OFFER:=-}/${_UNSET_/#${AZURE_IMAGE_OFFER/${AZURE_IMAGE_OFFER#["']}/}/|-}}
+            ${AZURE_IMAGE_OFFER:=ubuntu-24_04-lts}
+          sku: ${AZURE_IMAGE_SKU/${AZURE_IMAGE_SKU:=-}/${_UNSET_/#${AZURE_IMAGE_SKU/${AZURE_IMAGE_SKU#["']}/}/|-}}
+            ${AZURE_IMAGE_SKU:=server}
           version: latest
       osDisk:
         osType: Linux
         diskSizeGB: ${AZURE_WORKER_DISK_GIB:=64}
-      sshPublicKey: ${AZURE_SSH_PUBLIC_KEY_B64} # If empty, the provider generates a new key on every ClusterClass reconcile.
+      sshPublicKey: ${AZURE_SSH_PUBLIC_KEY_B64/${AZURE_SSH_PUBLIC_KEY_B64:=-}/${_UNSET_/#${AZURE_SSH_PUBLIC_KEY_B64/${AZURE_SSH_PUBLIC_KEY_B64#["']}/}/|-}} # If empty, the provider generates a new key on every ClusterClass reconcile.
+        ${AZURE_SSH_PUBLIC_KEY_B64}
 ---
 apiVersion: bootstrap.cluster.x-k8s.io/v1beta4
 kind: KThreesConfigTemplate
@@ -172,7 +194,7 @@ kind: MachineHealthCheck
 metadata:
   name: ${CLUSTER_NAME}-control-plane
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   selector:
     matchLabels:
       cluster.x-k8s.io/control-plane: ""
@@ -187,7 +209,7 @@ kind: MachineHealthCheck
 metadata:
   name: ${CLUSTER_NAME}-md-0
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   selector:
     matchLabels:
       cluster.x-k8s.io/deployment-name: ${CLUSTER_NAME}-md-0

@@ -1,8 +1,13 @@
 # A cluster that uses the ClusterClass in clusterclass-k3s-docker-hosted.yaml. Apply that file to the same namespace first.
+#
+# Each long expression below yields "|-", so that the variable in the next line is text even if it looks like 123, yes or a: b.
+# It yields nothing if that variable is empty, or begins with a quote of its own. These are the variables:
+#   MANAGEMENT_NODE_IP: ${MANAGEMENT_NODE_IP}
+#   DOCKER_NODE_IMAGE: ${DOCKER_NODE_IMAGE:=kindest/node:v1.36.1}
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
 spec:
   clusterNetwork:
     pods:
@@ -22,8 +27,10 @@ spec:
         replicas: ${WORKER_MACHINE_COUNT:=0}
     variables:
     - name: managementNodeIP
-      value: ${MANAGEMENT_NODE_IP}
+      value: ${MANAGEMENT_NODE_IP/${MANAGEMENT_NODE_IP:=-}/${_UNSET_/#${MANAGEMENT_NODE_IP/${MANAGEMENT_NODE_IP#["']}/}/|-}}
+        ${MANAGEMENT_NODE_IP}
     - name: controlPlaneNodePort
       value: ${CONTROL_PLANE_NODE_PORT:=30443}
     - name: nodeImage
-      value: ${DOCKER_NODE_IMAGE:=kindest/node:v1.36.1}
+      value: ${DOCKER_NODE_IMAGE/${DOCKER_NODE_IMAGE:=-}/${_UNSET_/#${DOCKER_NODE_IMAGE/${DOCKER_NODE_IMAGE#["']}/}/|-}}
+        ${DOCKER_NODE_IMAGE:=kindest/node:v1.36.1}

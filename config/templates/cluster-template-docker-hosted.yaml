@@ -1,9 +1,13 @@
 # Workers in Docker containers, and a server in a Pod of a kind management cluster, for tests only. Both are on Docker's network
 # kind, so the workers reach the server through a node port. Each cluster needs a different port.
+#
+# Each long expression below yields "|-", so that the variable in the next line is text even if it looks like 123, yes or a: b.
+# It yields nothing if that variable is empty, or begins with a quote of its own. These are the variables:
+#   DOCKER_NODE_IMAGE: ${DOCKER_NODE_IMAGE:=kindest/node:v1.36.1}
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
 spec:
   clusterNetwork:
     pods:
@@ -17,17 +21,17 @@ spec:
   infrastructureRef:
     apiGroup: infrastructure.cluster.x-k8s.io
     kind: DevCluster
-    name: ${CLUSTER_NAME}
+    name: "${CLUSTER_NAME}"
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 kind: DevCluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
   annotations:
     cluster.x-k8s.io/managed-by: capk3s # The docker provider then creates no load balancer.
 spec:
   controlPlaneEndpoint: # The docker provider would default the port to 6443.
-    host: ${MANAGEMENT_NODE_IP}
+    host: "${MANAGEMENT_NODE_IP}"
     port: ${CONTROL_PLANE_NODE_PORT:=30443}
   backend:
     docker: {}
@@ -40,7 +44,7 @@ spec:
   replicas: ${CONTROL_PLANE_MACHINE_COUNT:=1} # More than one server needs serverConfig.datastore.
   version: ${KUBERNETES_VERSION}
   controlPlaneEndpoint:
-    host: ${MANAGEMENT_NODE_IP}
+    host: "${MANAGEMENT_NODE_IP}"
     port: ${CONTROL_PLANE_NODE_PORT:=30443}
   service:
     type: NodePort
@@ -56,12 +60,12 @@ kind: MachineDeployment
 metadata:
   name: ${CLUSTER_NAME}-md-0
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   replicas: ${WORKER_MACHINE_COUNT:=0}
   selector: {}
   template:
     spec:
-      clusterName: ${CLUSTER_NAME}
+      clusterName: "${CLUSTER_NAME}"
       version: ${KUBERNETES_VERSION}
       bootstrap:
         configRef:
@@ -82,7 +86,8 @@ spec:
     spec:
       backend:
         docker:
-          customImage: ${DOCKER_NODE_IMAGE:=kindest/node:v1.36.1}
+          customImage: ${DOCKER_NODE_IMAGE/${DOCKER_NODE_IMAGE:=-}/${_UNSET_/#${DOCKER_NODE_IMAGE/${DOCKER_NODE_IMAGE#["']}/}/|-}}
+            ${DOCKER_NODE_IMAGE:=kindest/node:v1.36.1}
           bootstrapTimeout: 20m # Allow time to download K3s.
 ---
 apiVersion: bootstrap.cluster.x-k8s.io/v1beta4
@@ -103,7 +108,7 @@ kind: MachineHealthCheck
 metadata:
   name: ${CLUSTER_NAME}-md-0
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   selector:
     matchLabels:
       cluster.x-k8s.io/deployment-name: ${CLUSTER_NAME}-md-0

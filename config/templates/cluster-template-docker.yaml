@@ -1,8 +1,12 @@
 # Docker containers as machines, for tests only. The infrastructure provider sets the provider IDs.
+#
+# Each long expression below yields "|-", so that the variable in the next line is text even if it looks like 123, yes or a: b.
+# It yields nothing if that variable is empty, or begins with a quote of its own. These are the variables:
+#   DOCKER_NODE_IMAGE: ${DOCKER_NODE_IMAGE:=kindest/node:v1.36.1}
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
 spec:
   clusterNetwork:
     pods:
@@ -16,12 +20,12 @@ spec:
   infrastructureRef:
     apiGroup: infrastructure.cluster.x-k8s.io
     kind: DevCluster
-    name: ${CLUSTER_NAME}
+    name: "${CLUSTER_NAME}"
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 kind: DevCluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
 spec:
   backend:
     docker: {}
@@ -61,7 +65,8 @@ spec:
     spec:
       backend:
         docker:
-          customImage: ${DOCKER_NODE_IMAGE:=kindest/node:v1.36.1}
+          customImage: ${DOCKER_NODE_IMAGE/${DOCKER_NODE_IMAGE:=-}/${_UNSET_/#${DOCKER_NODE_IMAGE/${DOCKER_NODE_IMAGE#["']}/}/|-}}
+            ${DOCKER_NODE_IMAGE:=kindest/node:v1.36.1}
           bootstrapTimeout: 20m # Allow time to download K3s.
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
@@ -69,12 +74,12 @@ kind: MachineDeployment
 metadata:
   name: ${CLUSTER_NAME}-md-0
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   replicas: ${WORKER_MACHINE_COUNT:=0}
   selector: {}
   template:
     spec:
-      clusterName: ${CLUSTER_NAME}
+      clusterName: "${CLUSTER_NAME}"
       version: ${KUBERNETES_VERSION}
       bootstrap:
         configRef:
@@ -95,7 +100,8 @@ spec:
     spec:
       backend:
         docker:
-          customImage: ${DOCKER_NODE_IMAGE:=kindest/node:v1.36.1}
+          customImage: ${DOCKER_NODE_IMAGE/${DOCKER_NODE_IMAGE:=-}/${_UNSET_/#${DOCKER_NODE_IMAGE/${DOCKER_NODE_IMAGE#["']}/}/|-}}
+            ${DOCKER_NODE_IMAGE:=kindest/node:v1.36.1}
           bootstrapTimeout: 20m # Allow time to download K3s.
 ---
 apiVersion: bootstrap.cluster.x-k8s.io/v1beta4
@@ -116,7 +122,7 @@ kind: MachineHealthCheck
 metadata:
   name: ${CLUSTER_NAME}-control-plane
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   selector:
     matchLabels:
       cluster.x-k8s.io/control-plane: ""
@@ -131,7 +137,7 @@ kind: MachineHealthCheck
 metadata:
   name: ${CLUSTER_NAME}-md-0
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   selector:
     matchLabels:
       cluster.x-k8s.io/deployment-name: ${CLUSTER_NAME}-md-0

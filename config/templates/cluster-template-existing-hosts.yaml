@@ -3,7 +3,7 @@
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
 spec:
   clusterNetwork:
     pods:
@@ -15,17 +15,17 @@ spec:
     kind: KThreesControlPlane
     name: ${CLUSTER_NAME}-control-plane
   controlPlaneEndpoint:
-    host: ${CONTROL_PLANE_ENDPOINT_IP}
+    host: "${CONTROL_PLANE_ENDPOINT_IP}"
     port: 6443
   infrastructureRef:
     apiGroup: infrastructure.cluster.x-k8s.io
     kind: KThreesSSHCluster
-    name: ${CLUSTER_NAME}
+    name: "${CLUSTER_NAME}"
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1
 kind: KThreesSSHCluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
 ---
 apiVersion: controlplane.cluster.x-k8s.io/v1beta4
 kind: KThreesControlPlane
@@ -74,14 +74,14 @@ spec:
           - operator: Exists
           containers:
           - name: kube-vip
-            image: ${KUBE_VIP_IMAGE:=ghcr.io/kube-vip/kube-vip:v1.2.3}
+            image: !!str ${KUBE_VIP_IMAGE:=ghcr.io/kube-vip/kube-vip:v1.2.3}
             args: [manager]
             env:
             - {name: cp_enable, value: "true"}
             - {name: address, value: "${CONTROL_PLANE_ENDPOINT_IP}"}
             - {name: port, value: "6443"}
             - {name: vip_arp, value: "true"}
-            - {name: vip_interface, value: ${VIP_NETWORK_INTERFACE:=""}} # Empty: the one of the default route.
+            - {name: vip_interface, value: !!str ${VIP_NETWORK_INTERFACE:=""}} # Empty: the one of the default route.
             - {name: vip_leaderelection, value: "true"}
             - {name: vip_leaseduration, value: "15"}
             - {name: vip_renewdeadline, value: "10"}
@@ -132,7 +132,7 @@ kind: MachineDeployment
 metadata:
   name: ${CLUSTER_NAME}-md-0
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   replicas: ${WORKER_MACHINE_COUNT:=0}
   selector: {}
   rollout:
@@ -144,7 +144,7 @@ spec:
       annotations: # A rollout waits for your consent before it deletes local volumes.
         controlplane.cluster.x-k8s.io/k3s-protect-local-volumes: "true"
     spec:
-      clusterName: ${CLUSTER_NAME}
+      clusterName: "${CLUSTER_NAME}"
       version: ${KUBERNETES_VERSION}
       bootstrap:
         configRef:

@@ -1,9 +1,17 @@
 # Google Compute Engine, behind a load balancer. There is no cloud controller manager: the provider ID comes from the
 # instance data.
+#
+# Each long expression below yields "|-", so that the variable in the next line is text even if it looks like 123, yes or a: b.
+# It yields nothing if that variable is empty, or begins with a quote of its own. These are the variables:
+#   GCP_REGION: ${GCP_REGION}
+#   GCP_NETWORK_NAME: ${GCP_NETWORK_NAME:=default}
+#   GCP_CONTROL_PLANE_MACHINE_TYPE: ${GCP_CONTROL_PLANE_MACHINE_TYPE:=n2-standard-2}
+#   GCP_IMAGE_FAMILY: ${GCP_IMAGE_FAMILY:=projects/ubuntu-os-cloud/global/images/family/ubuntu-2404-lts-amd64}
+#   GCP_WORKER_MACHINE_TYPE: ${GCP_WORKER_MACHINE_TYPE:=n2-standard-2}
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
 spec:
   clusterNetwork:
     pods:
@@ -17,17 +25,19 @@ spec:
   infrastructureRef:
     apiGroup: infrastructure.cluster.x-k8s.io
     kind: GCPCluster
-    name: ${CLUSTER_NAME}
+    name: "${CLUSTER_NAME}"
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: GCPCluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
 spec:
-  project: ${GCP_PROJECT}
-  region: ${GCP_REGION}
+  project: "${GCP_PROJECT}"
+  region: ${GCP_REGION/${GCP_REGION:=-}/${_UNSET_/#${GCP_REGION/${GCP_REGION#["']}/}/|-}}
+    ${GCP_REGION}
   network:
-    name: ${GCP_NETWORK_NAME:=default}
+    name: ${GCP_NETWORK_NAME/${GCP_NETWORK_NAME:=-}/${_UNSET_/#${GCP_NETWORK_NAME/${GCP_NETWORK_NAME#["']}/}/|-}}
+      ${GCP_NETWORK_NAME:=default}
 ---
 apiVersion: controlplane.cluster.x-k8s.io/v1beta4
 kind: KThreesControlPlane
@@ -50,6 +60,7 @@ spec:
       # The load balancer probes /readyz without authentication. Anonymous requests can read only health and version.
       kubeAPIServerArg: [anonymous-auth=true]
     agentConfig:
+      nodeName: "{{ v1.local_hostname }}" # The full host name can be too long for a label.
       providerID: "gce://${GCP_PROJECT}/{{ v1.availability_zone }}/{{ v1.local_hostname }}"
     files:
     # The bootstrap data have secrets: pods can't read them from the metadata service with this.
@@ -65,10 +76,16 @@ metadata:
 spec:
   template:
     spec:
-      instanceType: ${GCP_CONTROL_PLANE_MACHINE_TYPE:=n2-standard-2}
+      instanceType: ${GCP_CONTROL_PLANE_MACHINE_TYPE/${GCP_CONTROL_PLANE_MACHINE_TYPE:=-}/${_UNSET_/#${GCP_CONTROL_PLANE_MACHINE_TYPE/${GCP_CONTROL_PLANE_MACHINE_TYPE#["']}/}/|-}}
+        ${GCP_CONTROL_PLANE_MACHINE_TYPE:=n2-standard-2}
       # The provider's default images are selected by Kubernetes version and do not include K3s.
-      imageFamily: ${GCP_IMAGE_FAMILY:=projects/ubuntu-os-cloud/global/images/family/ubuntu-2404-lts-amd64}
+      imageFamily: ${GCP_IMAGE_FAMILY/${GCP_IMAGE_FAMILY:=-}/${_UNSET_/#${GCP_IMAGE_FAMILY/${GCP_IMAGE_FAMILY#["']}/}/|-}}
+        ${GCP_IMAGE_FAMILY:=projects/ubuntu-os-cloud/global/images/family/ubuntu-2404-lts-amd64}
       rootDeviceSize: ${GCP_CONTROL_PLANE_DISK_GB:=40}
+      rootDeviceType: pd-balanced # The provider's default is a hard disk, which is slow for etcd.
+      serviceAccounts: # The default scope would let a machine use the whole API, which serves the bootstrap data of the others.
+        email: default
+        scopes: ["https://www.googleapis.com/auth/logging.write"]
       publicIP: ${GCP_PUBLIC_IP:=true} # Not needed if the network has Cloud NAT.
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
@@ -76,12 +93,12 @@ kind: MachineDeployment
 metadata:
   name: ${CLUSTER_NAME}-md-0
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   replicas: ${WORKER_MACHINE_COUNT:=0}
   selector: {}
   template:
     spec:
-      clusterName: ${CLUSTER_NAME}
+      clusterName: "${CLUSTER_NAME}"
       version: ${KUBERNETES_VERSION}
       bootstrap:
         configRef:
@@ -100,10 +117,16 @@ metadata:
 spec:
   template:
     spec:
-      instanceType: ${GCP_WORKER_MACHINE_TYPE:=n2-standard-2}
+      instanceType: ${GCP_WORKER_MACHINE_TYPE/${GCP_WORKER_MACHINE_TYPE:=-}/${_UNSET_/#${GCP_WORKER_MACHINE_TYPE/${GCP_WORKER_MACHINE_TYPE#["']}/}/|-}}
+        ${GCP_WORKER_MACHINE_TYPE:=n2-standard-2}
       # The provider's default images are selected by Kubernetes version and do not include K3s.
-      imageFamily: ${GCP_IMAGE_FAMILY:=projects/ubuntu-os-cloud/global/images/family/ubuntu-2404-lts-amd64}
+      imageFamily: ${GCP_IMAGE_FAMILY/${GCP_IMAGE_FAMILY:=-}/${_UNSET_/#${GCP_IMAGE_FAMILY/${GCP_IMAGE_FAMILY#["']}/}/|-}}
+        ${GCP_IMAGE_FAMILY:=projects/ubuntu-os-cloud/global/images/family/ubuntu-2404-lts-amd64}
       rootDeviceSize: ${GCP_WORKER_DISK_GB:=40}
+      rootDeviceType: pd-balanced # The provider's default is a hard disk, which is slow for etcd.
+      serviceAccounts: # The default scope would let a machine use the whole API, which serves the bootstrap data of the others.
+        email: default
+        scopes: ["https://www.googleapis.com/auth/logging.write"]
       publicIP: ${GCP_PUBLIC_IP:=true} # Not needed if the network has Cloud NAT.
 ---
 apiVersion: bootstrap.cluster.x-k8s.io/v1beta4
@@ -114,6 +137,7 @@ spec:
   template:
     spec:
       agentConfig:
+        nodeName: "{{ v1.local_hostname }}" # The full host name can be too long for a label.
         providerID: "gce://${GCP_PROJECT}/{{ v1.availability_zone }}/{{ v1.local_hostname }}"
       files:
       # This rule blocks pods from reading the bootstrap data from the metadata service.
@@ -127,7 +151,7 @@ kind: MachineHealthCheck
 metadata:
   name: ${CLUSTER_NAME}-control-plane
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   selector:
     matchLabels:
       cluster.x-k8s.io/control-plane: ""
@@ -142,7 +166,7 @@ kind: MachineHealthCheck
 metadata:
   name: ${CLUSTER_NAME}-md-0
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   selector:
     matchLabels:
       cluster.x-k8s.io/deployment-name: ${CLUSTER_NAME}-md-0

@@ -1,8 +1,16 @@
 # A cluster that uses the ClusterClass in clusterclass-k3s-hetzner-hosted.yaml. Apply that file to the same namespace first.
+#
+# Each long expression below yields "|-", so that the variable in the next line is text even if it looks like 123, yes or a: b.
+# It yields nothing if that variable is empty, or begins with a quote of its own. These are the variables:
+#   CONTROL_PLANE_ENDPOINT_HOST: ${CONTROL_PLANE_ENDPOINT_HOST}
+#   HCLOUD_REGION: ${HCLOUD_REGION:=fsn1}
+#   HCLOUD_SSH_KEY: ${HCLOUD_SSH_KEY}
+#   HCLOUD_WORKER_MACHINE_TYPE: ${HCLOUD_WORKER_MACHINE_TYPE:=cx33}
+#   HCLOUD_IMAGE_NAME: ${HCLOUD_IMAGE_NAME:=ubuntu-24.04}
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
   labels:
     addons: "${CLUSTER_NAME}" # The ClusterResourceSet selects this label.
 spec:
@@ -22,18 +30,23 @@ spec:
       - class: worker
         name: md-0
         replicas: ${WORKER_MACHINE_COUNT:=0}
-        failureDomain: ${HCLOUD_REGION:=fsn1}
+        failureDomain: "${HCLOUD_REGION:=fsn1}"
     variables:
     - name: controlPlaneEndpointHost
-      value: ${CONTROL_PLANE_ENDPOINT_HOST}
+      value: ${CONTROL_PLANE_ENDPOINT_HOST/${CONTROL_PLANE_ENDPOINT_HOST:=-}/${_UNSET_/#${CONTROL_PLANE_ENDPOINT_HOST/${CONTROL_PLANE_ENDPOINT_HOST#["']}/}/|-}}
+        ${CONTROL_PLANE_ENDPOINT_HOST}
     - name: region
-      value: ${HCLOUD_REGION:=fsn1}
+      value: ${HCLOUD_REGION/${HCLOUD_REGION:=-}/${_UNSET_/#${HCLOUD_REGION/${HCLOUD_REGION#["']}/}/|-}}
+        ${HCLOUD_REGION:=fsn1}
     - name: sshKey
-      value: ${HCLOUD_SSH_KEY}
+      value: ${HCLOUD_SSH_KEY/${HCLOUD_SSH_KEY:=-}/${_UNSET_/#${HCLOUD_SSH_KEY/${HCLOUD_SSH_KEY#["']}/}/|-}}
+        ${HCLOUD_SSH_KEY}
     - name: workerMachineType
-      value: ${HCLOUD_WORKER_MACHINE_TYPE:=cx33}
+      value: ${HCLOUD_WORKER_MACHINE_TYPE/${HCLOUD_WORKER_MACHINE_TYPE:=-}/${_UNSET_/#${HCLOUD_WORKER_MACHINE_TYPE/${HCLOUD_WORKER_MACHINE_TYPE#["']}/}/|-}}
+        ${HCLOUD_WORKER_MACHINE_TYPE:=cx33}
     - name: imageName
-      value: ${HCLOUD_IMAGE_NAME:=ubuntu-24.04}
+      value: ${HCLOUD_IMAGE_NAME/${HCLOUD_IMAGE_NAME:=-}/${_UNSET_/#${HCLOUD_IMAGE_NAME/${HCLOUD_IMAGE_NAME#["']}/}/|-}}
+        ${HCLOUD_IMAGE_NAME:=ubuntu-24.04}
 ---
 # Hosted servers apply no manifests, and a HelmChart cannot be installed while all Nodes wait for the cloud controller manager.
 apiVersion: addons.cluster.x-k8s.io/v1beta2
@@ -94,7 +107,7 @@ data:
           - {key: node.cluster.x-k8s.io/uninitialized, operator: Exists} # Cluster API removes it once the Node has a provider ID.
           containers:
           - name: manager
-            image: docker.io/hetznercloud/hcloud-cloud-controller-manager:v1.30.1
+            image: docker.io/hetznercloud/hcloud-cloud-controller-manager:v1.35.0
             args: [--cloud-provider=hcloud, --allow-untagged-cloud, --leader-elect=false, --webhook-secure-port=0]
             env:
             - name: HCLOUD_TOKEN

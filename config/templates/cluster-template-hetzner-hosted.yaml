@@ -1,9 +1,16 @@
 # Workers in Hetzner Cloud, and a server in a Pod of the management cluster, behind a Service of type LoadBalancer. Point the
 # endpoint's DNS name at that Service. The Secret <cluster>-cloud must contain the API token in the key hcloud.
+#
+# Each long expression below yields "|-", so that the variable in the next line is text even if it looks like 123, yes or a: b.
+# It yields nothing if that variable is empty, or begins with a quote of its own. These are the variables:
+#   CONTROL_PLANE_ENDPOINT_HOST: ${CONTROL_PLANE_ENDPOINT_HOST}
+#   HCLOUD_SSH_KEY: ${HCLOUD_SSH_KEY}
+#   HCLOUD_WORKER_MACHINE_TYPE: ${HCLOUD_WORKER_MACHINE_TYPE:=cx33}
+#   HCLOUD_IMAGE_NAME: ${HCLOUD_IMAGE_NAME:=ubuntu-24.04}
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
   labels:
     addons: "${CLUSTER_NAME}" # The ClusterResourceSet selects this label.
 spec:
@@ -19,26 +26,28 @@ spec:
   infrastructureRef:
     apiGroup: infrastructure.cluster.x-k8s.io
     kind: HetznerCluster
-    name: ${CLUSTER_NAME}
+    name: "${CLUSTER_NAME}"
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: HetznerCluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
 spec:
   hetznerSecretRef:
     name: ${CLUSTER_NAME}-cloud
     key:
       hcloudToken: hcloud
   controlPlaneEndpoint: # Without a load balancer, the provider requires an endpoint at creation.
-    host: ${CONTROL_PLANE_ENDPOINT_HOST}
+    host: ${CONTROL_PLANE_ENDPOINT_HOST/${CONTROL_PLANE_ENDPOINT_HOST:=-}/${_UNSET_/#${CONTROL_PLANE_ENDPOINT_HOST/${CONTROL_PLANE_ENDPOINT_HOST#["']}/}/|-}}
+      ${CONTROL_PLANE_ENDPOINT_HOST}
     port: 6443
   controlPlaneRegions: ["${HCLOUD_REGION:=fsn1}"]
   controlPlaneLoadBalancer:
     enabled: false
   sshKeys:
     hcloud:
-    - name: ${HCLOUD_SSH_KEY}
+    - name: ${HCLOUD_SSH_KEY/${HCLOUD_SSH_KEY:=-}/${_UNSET_/#${HCLOUD_SSH_KEY/${HCLOUD_SSH_KEY#["']}/}/|-}}
+        ${HCLOUD_SSH_KEY}
   hcloudNetwork:
     enabled: false
 ---
@@ -50,7 +59,8 @@ spec:
   replicas: ${CONTROL_PLANE_MACHINE_COUNT:=1} # More than one server needs serverConfig.datastore.
   version: ${KUBERNETES_VERSION}
   controlPlaneEndpoint:
-    host: ${CONTROL_PLANE_ENDPOINT_HOST}
+    host: ${CONTROL_PLANE_ENDPOINT_HOST/${CONTROL_PLANE_ENDPOINT_HOST:=-}/${_UNSET_/#${CONTROL_PLANE_ENDPOINT_HOST/${CONTROL_PLANE_ENDPOINT_HOST#["']}/}/|-}}
+      ${CONTROL_PLANE_ENDPOINT_HOST}
     port: 6443
   serverConfig:
     clusterCidr: ["${POD_CIDR:=10.42.0.0/16}"]
@@ -64,14 +74,14 @@ kind: MachineDeployment
 metadata:
   name: ${CLUSTER_NAME}-md-0
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   replicas: ${WORKER_MACHINE_COUNT:=0}
   selector: {}
   template:
     spec:
-      clusterName: ${CLUSTER_NAME}
+      clusterName: "${CLUSTER_NAME}"
       version: ${KUBERNETES_VERSION}
-      failureDomain: ${HCLOUD_REGION:=fsn1}
+      failureDomain: "${HCLOUD_REGION:=fsn1}"
       bootstrap:
         configRef:
           apiGroup: bootstrap.cluster.x-k8s.io
@@ -89,8 +99,10 @@ metadata:
 spec:
   template:
     spec:
-      type: ${HCLOUD_WORKER_MACHINE_TYPE:=cx33}
-      imageName: ${HCLOUD_IMAGE_NAME:=ubuntu-24.04}
+      type: ${HCLOUD_WORKER_MACHINE_TYPE/${HCLOUD_WORKER_MACHINE_TYPE:=-}/${_UNSET_/#${HCLOUD_WORKER_MACHINE_TYPE/${HCLOUD_WORKER_MACHINE_TYPE#["']}/}/|-}}
+        ${HCLOUD_WORKER_MACHINE_TYPE:=cx33}
+      imageName: ${HCLOUD_IMAGE_NAME/${HCLOUD_IMAGE_NAME:=-}/${_UNSET_/#${HCLOUD_IMAGE_NAME/${HCLOUD_IMAGE_NAME#["']}/}/|-}}
+        ${HCLOUD_IMAGE_NAME:=ubuntu-24.04}
 ---
 apiVersion: bootstrap.cluster.x-k8s.io/v1beta4
 kind: KThreesConfigTemplate
@@ -113,7 +125,7 @@ kind: MachineHealthCheck
 metadata:
   name: ${CLUSTER_NAME}-md-0
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   selector:
     matchLabels:
       cluster.x-k8s.io/deployment-name: ${CLUSTER_NAME}-md-0
@@ -185,7 +197,7 @@ data:
           - {key: node.cluster.x-k8s.io/uninitialized, operator: Exists} # Cluster API removes it once the Node has a provider ID.
           containers:
           - name: manager
-            image: docker.io/hetznercloud/hcloud-cloud-controller-manager:v1.30.1
+            image: docker.io/hetznercloud/hcloud-cloud-controller-manager:v1.35.0
             args: [--cloud-provider=hcloud, --allow-untagged-cloud, --leader-elect=false, --webhook-secure-port=0]
             env:
             - name: HCLOUD_TOKEN

@@ -1,8 +1,16 @@
 # Hetzner Cloud, behind a load balancer. The Secret <cluster>-cloud must contain the API token in the key hcloud.
+# Needs CAPH v1.1 or later.
+#
+# Each long expression below yields "|-", so that the variable in the next line is text even if it looks like 123, yes or a: b.
+# It yields nothing if that variable is empty, or begins with a quote of its own. These are the variables:
+#   HCLOUD_SSH_KEY: ${HCLOUD_SSH_KEY}
+#   HCLOUD_CONTROL_PLANE_MACHINE_TYPE: ${HCLOUD_CONTROL_PLANE_MACHINE_TYPE:=cx33}
+#   HCLOUD_IMAGE_NAME: ${HCLOUD_IMAGE_NAME:=ubuntu-24.04}
+#   HCLOUD_WORKER_MACHINE_TYPE: ${HCLOUD_WORKER_MACHINE_TYPE:=cx33}
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
 spec:
   clusterNetwork:
     pods:
@@ -16,12 +24,12 @@ spec:
   infrastructureRef:
     apiGroup: infrastructure.cluster.x-k8s.io
     kind: HetznerCluster
-    name: ${CLUSTER_NAME}
+    name: "${CLUSTER_NAME}"
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: HetznerCluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
 spec:
   hetznerSecretRef:
     name: ${CLUSTER_NAME}-cloud
@@ -29,12 +37,13 @@ spec:
       hcloudToken: hcloud
   controlPlaneRegions: ["${HCLOUD_REGION:=fsn1}"]
   controlPlaneLoadBalancer:
-    region: ${HCLOUD_REGION:=fsn1}
+    region: "${HCLOUD_REGION:=fsn1}"
     type: lb11
     port: 6443
   sshKeys:
     hcloud:
-    - name: ${HCLOUD_SSH_KEY}
+    - name: ${HCLOUD_SSH_KEY/${HCLOUD_SSH_KEY:=-}/${_UNSET_/#${HCLOUD_SSH_KEY/${HCLOUD_SSH_KEY#["']}/}/|-}}
+        ${HCLOUD_SSH_KEY}
   hcloudNetwork:
     enabled: false
   hcloudPlacementGroups:
@@ -80,23 +89,12 @@ spec:
         spec:
           repo: https://charts.hetzner.cloud
           chart: hcloud-cloud-controller-manager
-          version: 1.30.1
+          version: 1.35.0
           targetNamespace: kube-system
           bootstrap: true # It is installed in spite of the taint.
           valuesContent: |
             nodeSelector:
               node-role.kubernetes.io/control-plane: "true"
-    - path: /etc/cloud-controller-manager/token
-      contentFrom:
-        secret:
-          name: ${CLUSTER_NAME}-cloud
-          key: hcloud
-    postK3sCommands:
-    # The cloud controller manager reads its credentials from a Secret.
-    - >-
-      until k3s kubectl create secret generic hcloud --namespace kube-system
-      --from-file /etc/cloud-controller-manager --dry-run=client --output yaml |
-      k3s kubectl apply --server-side --filename -; do sleep 5; done
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: HCloudMachineTemplate
@@ -105,8 +103,10 @@ metadata:
 spec:
   template:
     spec:
-      type: ${HCLOUD_CONTROL_PLANE_MACHINE_TYPE:=cx33}
-      imageName: ${HCLOUD_IMAGE_NAME:=ubuntu-24.04}
+      type: ${HCLOUD_CONTROL_PLANE_MACHINE_TYPE/${HCLOUD_CONTROL_PLANE_MACHINE_TYPE:=-}/${_UNSET_/#${HCLOUD_CONTROL_PLANE_MACHINE_TYPE/${HCLOUD_CONTROL_PLANE_MACHINE_TYPE#["']}/}/|-}}
+        ${HCLOUD_CONTROL_PLANE_MACHINE_TYPE:=cx33}
+      imageName: ${HCLOUD_IMAGE_NAME/${HCLOUD_IMAGE_NAME:=-}/${_UNSET_/#${HCLOUD_IMAGE_NAME/${HCLOUD_IMAGE_NAME#["']}/}/|-}}
+        ${HCLOUD_IMAGE_NAME:=ubuntu-24.04}
       placementGroupName: control-plane
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
@@ -114,14 +114,14 @@ kind: MachineDeployment
 metadata:
   name: ${CLUSTER_NAME}-md-0
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   replicas: ${WORKER_MACHINE_COUNT:=0}
   selector: {}
   template:
     spec:
-      clusterName: ${CLUSTER_NAME}
+      clusterName: "${CLUSTER_NAME}"
       version: ${KUBERNETES_VERSION}
-      failureDomain: ${HCLOUD_REGION:=fsn1}
+      failureDomain: "${HCLOUD_REGION:=fsn1}"
       bootstrap:
         configRef:
           apiGroup: bootstrap.cluster.x-k8s.io
@@ -139,8 +139,10 @@ metadata:
 spec:
   template:
     spec:
-      type: ${HCLOUD_WORKER_MACHINE_TYPE:=cx33}
-      imageName: ${HCLOUD_IMAGE_NAME:=ubuntu-24.04}
+      type: ${HCLOUD_WORKER_MACHINE_TYPE/${HCLOUD_WORKER_MACHINE_TYPE:=-}/${_UNSET_/#${HCLOUD_WORKER_MACHINE_TYPE/${HCLOUD_WORKER_MACHINE_TYPE#["']}/}/|-}}
+        ${HCLOUD_WORKER_MACHINE_TYPE:=cx33}
+      imageName: ${HCLOUD_IMAGE_NAME/${HCLOUD_IMAGE_NAME:=-}/${_UNSET_/#${HCLOUD_IMAGE_NAME/${HCLOUD_IMAGE_NAME#["']}/}/|-}}
+        ${HCLOUD_IMAGE_NAME:=ubuntu-24.04}
 ---
 apiVersion: bootstrap.cluster.x-k8s.io/v1beta4
 kind: KThreesConfigTemplate
@@ -163,7 +165,7 @@ kind: MachineHealthCheck
 metadata:
   name: ${CLUSTER_NAME}-control-plane
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   selector:
     matchLabels:
       cluster.x-k8s.io/control-plane: ""
@@ -178,7 +180,7 @@ kind: MachineHealthCheck
 metadata:
   name: ${CLUSTER_NAME}-md-0
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   selector:
     matchLabels:
       cluster.x-k8s.io/deployment-name: ${CLUSTER_NAME}-md-0

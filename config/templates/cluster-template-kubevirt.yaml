@@ -1,9 +1,17 @@
 # KubeVirt virtual machines in the management cluster, with disks created by the Containerized Data Importer. The
 # infrastructure provider sets the provider IDs.
+#
+# Each long expression below yields "|-", so that the variable in the next line is text even if it looks like 123, yes or a: b.
+# It yields nothing if that variable is empty, or begins with a quote of its own. These are the variables:
+#   KUBEVIRT_SERVICE_TYPE: ${KUBEVIRT_SERVICE_TYPE:=ClusterIP}
+#   KUBEVIRT_CONTROL_PLANE_DISK_SIZE: ${KUBEVIRT_CONTROL_PLANE_DISK_SIZE:=20Gi}
+#   KUBEVIRT_CONTROL_PLANE_MEMORY_SIZE: ${KUBEVIRT_CONTROL_PLANE_MEMORY_SIZE:=4Gi}
+#   KUBEVIRT_WORKER_DISK_SIZE: ${KUBEVIRT_WORKER_DISK_SIZE:=20Gi}
+#   KUBEVIRT_WORKER_MEMORY_SIZE: ${KUBEVIRT_WORKER_MEMORY_SIZE:=4Gi}
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
 spec:
   clusterNetwork:
     pods:
@@ -17,16 +25,17 @@ spec:
   infrastructureRef:
     apiGroup: infrastructure.cluster.x-k8s.io
     kind: KubevirtCluster
-    name: ${CLUSTER_NAME}
+    name: "${CLUSTER_NAME}"
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1
 kind: KubevirtCluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
 spec:
   controlPlaneServiceTemplate:
     spec:
-      type: ${KUBEVIRT_SERVICE_TYPE:=ClusterIP} # With LoadBalancer, the endpoint can be reached from outside.
+      type: ${KUBEVIRT_SERVICE_TYPE/${KUBEVIRT_SERVICE_TYPE:=-}/${_UNSET_/#${KUBEVIRT_SERVICE_TYPE/${KUBEVIRT_SERVICE_TYPE#["']}/}/|-}} # With LoadBalancer, the endpoint can be reached from outside.
+        ${KUBEVIRT_SERVICE_TYPE:=ClusterIP}
 ---
 apiVersion: controlplane.cluster.x-k8s.io/v1beta4
 kind: KThreesControlPlane
@@ -63,11 +72,13 @@ spec:
             spec:
               source:
                 registry:
-                  url: docker://${NODE_VM_IMAGE_TEMPLATE:=quay.io/containerdisks/ubuntu:24.04}
+                  url: "docker://${NODE_VM_IMAGE_TEMPLATE:=quay.io/containerdisks/ubuntu:24.04}"
               storage:
+                accessModes: [ReadWriteOnce] # The importer has no default for some provisioners, such as local-path.
                 resources:
                   requests:
-                    storage: ${KUBEVIRT_CONTROL_PLANE_DISK_SIZE:=20Gi}
+                    storage: ${KUBEVIRT_CONTROL_PLANE_DISK_SIZE/${KUBEVIRT_CONTROL_PLANE_DISK_SIZE:=-}/${_UNSET_/#${KUBEVIRT_CONTROL_PLANE_DISK_SIZE/${KUBEVIRT_CONTROL_PLANE_DISK_SIZE#["']}/}/|-}}
+                      ${KUBEVIRT_CONTROL_PLANE_DISK_SIZE:=20Gi}
           template:
             spec:
               evictionStrategy: External # The infrastructure provider drains the Node first.
@@ -75,7 +86,8 @@ spec:
                 cpu:
                   cores: ${KUBEVIRT_CONTROL_PLANE_CORES:=2}
                 memory:
-                  guest: ${KUBEVIRT_CONTROL_PLANE_MEMORY_SIZE:=4Gi}
+                  guest: ${KUBEVIRT_CONTROL_PLANE_MEMORY_SIZE/${KUBEVIRT_CONTROL_PLANE_MEMORY_SIZE:=-}/${_UNSET_/#${KUBEVIRT_CONTROL_PLANE_MEMORY_SIZE/${KUBEVIRT_CONTROL_PLANE_MEMORY_SIZE#["']}/}/|-}}
+                    ${KUBEVIRT_CONTROL_PLANE_MEMORY_SIZE:=4Gi}
                 devices:
                   disks:
                   - name: root
@@ -97,12 +109,12 @@ kind: MachineDeployment
 metadata:
   name: ${CLUSTER_NAME}-md-0
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   replicas: ${WORKER_MACHINE_COUNT:=0}
   selector: {}
   template:
     spec:
-      clusterName: ${CLUSTER_NAME}
+      clusterName: "${CLUSTER_NAME}"
       version: ${KUBERNETES_VERSION}
       bootstrap:
         configRef:
@@ -130,11 +142,13 @@ spec:
             spec:
               source:
                 registry:
-                  url: docker://${NODE_VM_IMAGE_TEMPLATE:=quay.io/containerdisks/ubuntu:24.04}
+                  url: "docker://${NODE_VM_IMAGE_TEMPLATE:=quay.io/containerdisks/ubuntu:24.04}"
               storage:
+                accessModes: [ReadWriteOnce] # The importer has no default for some provisioners, such as local-path.
                 resources:
                   requests:
-                    storage: ${KUBEVIRT_WORKER_DISK_SIZE:=20Gi}
+                    storage: ${KUBEVIRT_WORKER_DISK_SIZE/${KUBEVIRT_WORKER_DISK_SIZE:=-}/${_UNSET_/#${KUBEVIRT_WORKER_DISK_SIZE/${KUBEVIRT_WORKER_DISK_SIZE#["']}/}/|-}}
+                      ${KUBEVIRT_WORKER_DISK_SIZE:=20Gi}
           template:
             spec:
               evictionStrategy: External # The infrastructure provider drains the Node first.
@@ -142,7 +156,8 @@ spec:
                 cpu:
                   cores: ${KUBEVIRT_WORKER_CORES:=2}
                 memory:
-                  guest: ${KUBEVIRT_WORKER_MEMORY_SIZE:=4Gi}
+                  guest: ${KUBEVIRT_WORKER_MEMORY_SIZE/${KUBEVIRT_WORKER_MEMORY_SIZE:=-}/${_UNSET_/#${KUBEVIRT_WORKER_MEMORY_SIZE/${KUBEVIRT_WORKER_MEMORY_SIZE#["']}/}/|-}}
+                    ${KUBEVIRT_WORKER_MEMORY_SIZE:=4Gi}
                 devices:
                   disks:
                   - name: root
@@ -171,7 +186,7 @@ kind: MachineHealthCheck
 metadata:
   name: ${CLUSTER_NAME}-control-plane
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   selector:
     matchLabels:
       cluster.x-k8s.io/control-plane: ""
@@ -186,7 +201,7 @@ kind: MachineHealthCheck
 metadata:
   name: ${CLUSTER_NAME}-md-0
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   selector:
     matchLabels:
       cluster.x-k8s.io/deployment-name: ${CLUSTER_NAME}-md-0

@@ -1,14 +1,30 @@
 # A cluster that uses the ClusterClass in clusterclass-k3s-metal3.yaml. Apply that file to the same namespace first.
+#
+# Each long expression below yields "|-", so that the variable in the next line is text even if it looks like 123, yes or a: b.
+# It yields nothing if that variable is empty, or begins with a quote of its own. These are the variables:
+#   POD_CIDR: ${POD_CIDR:=10.42.0.0/16}
+#   SERVICE_CIDR: ${SERVICE_CIDR:=10.43.0.0/16}
+#   CONTROL_PLANE_ENDPOINT_IP: ${CONTROL_PLANE_ENDPOINT_IP}
+#   KUBE_VIP_IMAGE: ${KUBE_VIP_IMAGE:=ghcr.io/kube-vip/kube-vip:v1.2.3}
+#   VIP_NETWORK_INTERFACE: ${VIP_NETWORK_INTERFACE:=""}
+#   IMAGE_URL: ${IMAGE_URL}
+#   IMAGE_CHECKSUM: ${IMAGE_CHECKSUM}
+#   IMAGE_CHECKSUM_TYPE: ${IMAGE_CHECKSUM_TYPE:=sha256}
+#   IMAGE_FORMAT: ${IMAGE_FORMAT:=qcow2}
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
 spec:
   clusterNetwork:
     pods:
-      cidrBlocks: ["${POD_CIDR:=10.42.0.0/16}"]
+      cidrBlocks:
+      - ${POD_CIDR/${POD_CIDR:=-}/${_UNSET_/#${POD_CIDR/${POD_CIDR#["']}/}/|-}}
+        ${POD_CIDR:=10.42.0.0/16}
     services:
-      cidrBlocks: ["${SERVICE_CIDR:=10.43.0.0/16}"]
+      cidrBlocks:
+      - ${SERVICE_CIDR/${SERVICE_CIDR:=-}/${_UNSET_/#${SERVICE_CIDR/${SERVICE_CIDR#["']}/}/|-}}
+        ${SERVICE_CIDR:=10.43.0.0/16}
   topology:
     classRef:
       name: k3s-metal3
@@ -22,16 +38,23 @@ spec:
         replicas: ${WORKER_MACHINE_COUNT:=0}
     variables:
     - name: controlPlaneEndpointIP
-      value: ${CONTROL_PLANE_ENDPOINT_IP}
+      value: ${CONTROL_PLANE_ENDPOINT_IP/${CONTROL_PLANE_ENDPOINT_IP:=-}/${_UNSET_/#${CONTROL_PLANE_ENDPOINT_IP/${CONTROL_PLANE_ENDPOINT_IP#["']}/}/|-}}
+        ${CONTROL_PLANE_ENDPOINT_IP}
     - name: kubeVipImage
-      value: ${KUBE_VIP_IMAGE:=ghcr.io/kube-vip/kube-vip:v1.2.3}
+      value: ${KUBE_VIP_IMAGE/${KUBE_VIP_IMAGE:=-}/${_UNSET_/#${KUBE_VIP_IMAGE/${KUBE_VIP_IMAGE#["']}/}/|-}}
+        ${KUBE_VIP_IMAGE:=ghcr.io/kube-vip/kube-vip:v1.2.3}
     - name: vipNetworkInterface
-      value: ${VIP_NETWORK_INTERFACE:=""}
+      value: ${VIP_NETWORK_INTERFACE/${VIP_NETWORK_INTERFACE:=-}/${_UNSET_/#${VIP_NETWORK_INTERFACE/${VIP_NETWORK_INTERFACE#["']}/}/|-}}
+        ${VIP_NETWORK_INTERFACE:=""}
     - name: imageURL
-      value: ${IMAGE_URL}
+      value: ${IMAGE_URL/${IMAGE_URL:=-}/${_UNSET_/#${IMAGE_URL/${IMAGE_URL#["']}/}/|-}}
+        ${IMAGE_URL}
     - name: imageChecksum
-      value: ${IMAGE_CHECKSUM}
+      value: ${IMAGE_CHECKSUM/${IMAGE_CHECKSUM:=-}/${_UNSET_/#${IMAGE_CHECKSUM/${IMAGE_CHECKSUM#["']}/}/|-}}
+        ${IMAGE_CHECKSUM}
     - name: imageChecksumType
-      value: ${IMAGE_CHECKSUM_TYPE:=sha256}
+      value: ${IMAGE_CHECKSUM_TYPE/${IMAGE_CHECKSUM_TYPE:=-}/${_UNSET_/#${IMAGE_CHECKSUM_TYPE/${IMAGE_CHECKSUM_TYPE#["']}/}/|-}}
+        ${IMAGE_CHECKSUM_TYPE:=sha256}
     - name: imageFormat
-      value: ${IMAGE_FORMAT:=qcow2}
+      value: ${IMAGE_FORMAT/${IMAGE_FORMAT:=-}/${_UNSET_/#${IMAGE_FORMAT/${IMAGE_FORMAT#["']}/}/|-}}
+        ${IMAGE_FORMAT:=qcow2}

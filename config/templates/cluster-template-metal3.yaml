@@ -1,16 +1,29 @@
 # Bare metal with Metal3, with a virtual IP from kube-vip. Nodes are named after their BareMetalHosts. The
 # infrastructure provider finds them by a label, and sets the provider IDs.
 # Apply metal3-rbac.yaml of the same release first: without it, CAPM3 v1.14 cannot delete a server.
+#
+# Each long expression below yields "|-", so that the variable in the next line is text even if it looks like 123, yes or a: b.
+# It yields nothing if that variable is empty, or begins with a quote of its own. These are the variables:
+#   POD_CIDR: ${POD_CIDR:=10.42.0.0/16}
+#   SERVICE_CIDR: ${SERVICE_CIDR:=10.43.0.0/16}
+#   IMAGE_URL: ${IMAGE_URL}
+#   IMAGE_CHECKSUM: ${IMAGE_CHECKSUM}
+#   IMAGE_CHECKSUM_TYPE: ${IMAGE_CHECKSUM_TYPE:=sha256}
+#   IMAGE_FORMAT: ${IMAGE_FORMAT:=qcow2}
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
 spec:
   clusterNetwork:
     pods:
-      cidrBlocks: ["${POD_CIDR:=10.42.0.0/16}"]
+      cidrBlocks:
+      - ${POD_CIDR/${POD_CIDR:=-}/${_UNSET_/#${POD_CIDR/${POD_CIDR#["']}/}/|-}}
+        ${POD_CIDR:=10.42.0.0/16}
     services:
-      cidrBlocks: ["${SERVICE_CIDR:=10.43.0.0/16}"]
+      cidrBlocks:
+      - ${SERVICE_CIDR/${SERVICE_CIDR:=-}/${_UNSET_/#${SERVICE_CIDR/${SERVICE_CIDR#["']}/}/|-}}
+        ${SERVICE_CIDR:=10.43.0.0/16}
   controlPlaneRef:
     apiGroup: controlplane.cluster.x-k8s.io
     kind: KThreesControlPlane
@@ -18,15 +31,15 @@ spec:
   infrastructureRef:
     apiGroup: infrastructure.cluster.x-k8s.io
     kind: Metal3Cluster
-    name: ${CLUSTER_NAME}
+    name: "${CLUSTER_NAME}"
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 kind: Metal3Cluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
 spec:
   controlPlaneEndpoint:
-    host: ${CONTROL_PLANE_ENDPOINT_IP}
+    host: "${CONTROL_PLANE_ENDPOINT_IP}"
     port: 6443
   cloudProviderEnabled: false
 ---
@@ -45,8 +58,12 @@ spec:
         name: ${CLUSTER_NAME}-control-plane
   kthreesConfigSpec:
     serverConfig:
-      clusterCidr: ["${POD_CIDR:=10.42.0.0/16}"]
-      serviceCidr: ["${SERVICE_CIDR:=10.43.0.0/16}"]
+      clusterCidr:
+      - ${POD_CIDR/${POD_CIDR:=-}/${_UNSET_/#${POD_CIDR/${POD_CIDR#["']}/}/|-}}
+        ${POD_CIDR:=10.42.0.0/16}
+      serviceCidr:
+      - ${SERVICE_CIDR/${SERVICE_CIDR:=-}/${_UNSET_/#${SERVICE_CIDR/${SERVICE_CIDR#["']}/}/|-}}
+        ${SERVICE_CIDR:=10.43.0.0/16}
       disableCloudController: true
     agentConfig:
       nodeLabels: ["metal3.io/uuid={{ ds.meta_data.uuid }}"]
@@ -69,7 +86,7 @@ spec:
           - operator: Exists
           containers:
           - name: kube-vip
-            image: ${KUBE_VIP_IMAGE:=ghcr.io/kube-vip/kube-vip:v1.2.3}
+            image: !!str ${KUBE_VIP_IMAGE:=ghcr.io/kube-vip/kube-vip:v1.2.3}
             args: [manager]
             env:
             - {name: cp_enable, value: "true"}
@@ -77,7 +94,7 @@ spec:
             - {name: port, value: "6443"}
             - {name: vip_arp, value: "true"}
             - {name: vip_subnet, value: "32"}
-            - {name: vip_interface, value: ${VIP_NETWORK_INTERFACE:=""}} # Empty: the one of the default route.
+            - {name: vip_interface, value: !!str ${VIP_NETWORK_INTERFACE:=""}} # Empty: the one of the default route.
             - {name: vip_leaderelection, value: "true"}
             - {name: vip_leaseduration, value: "15"}
             - {name: vip_renewdeadline, value: "10"}
@@ -113,22 +130,26 @@ spec:
   template:
     spec:
       image:
-        url: ${IMAGE_URL}
-        checksum: ${IMAGE_CHECKSUM} # This is the checksum itself, or the URL of a checksum file.
-        checksumType: ${IMAGE_CHECKSUM_TYPE:=sha256}
-        diskFormat: ${IMAGE_FORMAT:=qcow2}
+        url: ${IMAGE_URL/${IMAGE_URL:=-}/${_UNSET_/#${IMAGE_URL/${IMAGE_URL#["']}/}/|-}}
+          ${IMAGE_URL}
+        checksum: ${IMAGE_CHECKSUM/${IMAGE_CHECKSUM:=-}/${_UNSET_/#${IMAGE_CHECKSUM/${IMAGE_CHECKSUM#["']}/}/|-}} # This is the checksum itself, or the URL of a checksum file.
+          ${IMAGE_CHECKSUM}
+        checksumType: ${IMAGE_CHECKSUM_TYPE/${IMAGE_CHECKSUM_TYPE:=-}/${_UNSET_/#${IMAGE_CHECKSUM_TYPE/${IMAGE_CHECKSUM_TYPE#["']}/}/|-}}
+          ${IMAGE_CHECKSUM_TYPE:=sha256}
+        diskFormat: ${IMAGE_FORMAT/${IMAGE_FORMAT:=-}/${_UNSET_/#${IMAGE_FORMAT/${IMAGE_FORMAT#["']}/}/|-}}
+          ${IMAGE_FORMAT:=qcow2}
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachineDeployment
 metadata:
   name: ${CLUSTER_NAME}-md-0
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   replicas: ${WORKER_MACHINE_COUNT:=0}
   selector: {}
   template:
     spec:
-      clusterName: ${CLUSTER_NAME}
+      clusterName: "${CLUSTER_NAME}"
       version: ${KUBERNETES_VERSION}
       bootstrap:
         configRef:
@@ -148,10 +169,14 @@ spec:
   template:
     spec:
       image:
-        url: ${IMAGE_URL}
-        checksum: ${IMAGE_CHECKSUM} # This is the checksum itself, or the URL of a checksum file.
-        checksumType: ${IMAGE_CHECKSUM_TYPE:=sha256}
-        diskFormat: ${IMAGE_FORMAT:=qcow2}
+        url: ${IMAGE_URL/${IMAGE_URL:=-}/${_UNSET_/#${IMAGE_URL/${IMAGE_URL#["']}/}/|-}}
+          ${IMAGE_URL}
+        checksum: ${IMAGE_CHECKSUM/${IMAGE_CHECKSUM:=-}/${_UNSET_/#${IMAGE_CHECKSUM/${IMAGE_CHECKSUM#["']}/}/|-}} # This is the checksum itself, or the URL of a checksum file.
+          ${IMAGE_CHECKSUM}
+        checksumType: ${IMAGE_CHECKSUM_TYPE/${IMAGE_CHECKSUM_TYPE:=-}/${_UNSET_/#${IMAGE_CHECKSUM_TYPE/${IMAGE_CHECKSUM_TYPE#["']}/}/|-}}
+          ${IMAGE_CHECKSUM_TYPE:=sha256}
+        diskFormat: ${IMAGE_FORMAT/${IMAGE_FORMAT:=-}/${_UNSET_/#${IMAGE_FORMAT/${IMAGE_FORMAT#["']}/}/|-}}
+          ${IMAGE_FORMAT:=qcow2}
 ---
 apiVersion: bootstrap.cluster.x-k8s.io/v1beta4
 kind: KThreesConfigTemplate
@@ -168,7 +193,7 @@ kind: MachineHealthCheck
 metadata:
   name: ${CLUSTER_NAME}-control-plane
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   selector:
     matchLabels:
       cluster.x-k8s.io/control-plane: ""
@@ -183,7 +208,7 @@ kind: MachineHealthCheck
 metadata:
   name: ${CLUSTER_NAME}-md-0
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   selector:
     matchLabels:
       cluster.x-k8s.io/deployment-name: ${CLUSTER_NAME}-md-0

@@ -1,9 +1,21 @@
 # Nutanix AHV, with a virtual IP from kube-vip. The Secret <cluster>-cloud must contain the credentials for Prism
 # Central in the key credentials.
+#
+# Each long expression below yields "|-", so that the variable in the next line is text even if it looks like 123, yes or a: b.
+# It yields nothing if that variable is empty, or begins with a quote of its own. These are the variables:
+#   NUTANIX_ENDPOINT: ${NUTANIX_ENDPOINT}
+#   NUTANIX_MACHINE_BOOT_TYPE: ${NUTANIX_MACHINE_BOOT_TYPE:=legacy}
+#   NUTANIX_PRISM_ELEMENT_CLUSTER_NAME: ${NUTANIX_PRISM_ELEMENT_CLUSTER_NAME}
+#   NUTANIX_SUBNET_NAME: ${NUTANIX_SUBNET_NAME}
+#   NUTANIX_MACHINE_TEMPLATE_IMAGE_NAME: ${NUTANIX_MACHINE_TEMPLATE_IMAGE_NAME}
+#   NUTANIX_CONTROL_PLANE_MEMORY_SIZE: ${NUTANIX_CONTROL_PLANE_MEMORY_SIZE:=4Gi}
+#   NUTANIX_CONTROL_PLANE_DISK_SIZE: ${NUTANIX_CONTROL_PLANE_DISK_SIZE:=40Gi}
+#   NUTANIX_WORKER_MEMORY_SIZE: ${NUTANIX_WORKER_MEMORY_SIZE:=4Gi}
+#   NUTANIX_WORKER_DISK_SIZE: ${NUTANIX_WORKER_DISK_SIZE:=40Gi}
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
 spec:
   clusterNetwork:
     pods:
@@ -17,18 +29,19 @@ spec:
   infrastructureRef:
     apiGroup: infrastructure.cluster.x-k8s.io
     kind: NutanixCluster
-    name: ${CLUSTER_NAME}
+    name: "${CLUSTER_NAME}"
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: NutanixCluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
 spec:
   controlPlaneEndpoint:
-    host: ${CONTROL_PLANE_ENDPOINT_IP}
+    host: "${CONTROL_PLANE_ENDPOINT_IP}"
     port: 6443
   prismCentral:
-    address: ${NUTANIX_ENDPOINT}
+    address: ${NUTANIX_ENDPOINT/${NUTANIX_ENDPOINT:=-}/${_UNSET_/#${NUTANIX_ENDPOINT/${NUTANIX_ENDPOINT#["']}/}/|-}}
+      ${NUTANIX_ENDPOINT}
     port: ${NUTANIX_PORT:=9440}
     insecure: ${NUTANIX_INSECURE:=false}
     credentialRef:
@@ -74,7 +87,7 @@ spec:
           - operator: Exists
           containers:
           - name: kube-vip
-            image: ${KUBE_VIP_IMAGE:=ghcr.io/kube-vip/kube-vip:v1.2.3}
+            image: !!str ${KUBE_VIP_IMAGE:=ghcr.io/kube-vip/kube-vip:v1.2.3}
             args: [manager]
             env:
             - {name: cp_enable, value: "true"}
@@ -82,7 +95,7 @@ spec:
             - {name: port, value: "6443"}
             - {name: vip_arp, value: "true"}
             - {name: vip_subnet, value: "32"}
-            - {name: vip_interface, value: ${VIP_NETWORK_INTERFACE:=""}} # Empty: the one of the default route.
+            - {name: vip_interface, value: !!str ${VIP_NETWORK_INTERFACE:=""}} # Empty: the one of the default route.
             - {name: vip_leaderelection, value: "true"}
             - {name: vip_leaseduration, value: "15"}
             - {name: vip_renewdeadline, value: "10"}
@@ -120,18 +133,19 @@ spec:
         spec:
           repo: https://nutanix.github.io/helm
           chart: nutanix-cloud-provider
-          version: 0.4.0
+          version: 0.6.2
           targetNamespace: kube-system
           bootstrap: true # It is installed in spite of the taint.
           valuesContent: |
-            prismCentralEndPoint: ${NUTANIX_ENDPOINT}
+            prismCentralEndPoint: !!str ${NUTANIX_ENDPOINT}
             prismCentralPort: ${NUTANIX_PORT:=9440}
             prismCentralInsecure: ${NUTANIX_INSECURE:=false}
+            ignoredNodeIPs: ["${CONTROL_PLANE_ENDPOINT_IP}"] # The virtual IP moves between the servers.
             createSecret: false
             secretName: nutanix-creds
             nodeSelector:
               node-role.kubernetes.io/control-plane: "true"
-    - path: /etc/cloud-controller-manager/credentials
+    - path: "/etc/cloud-controller-manager/credentials"
       contentFrom:
         secret:
           name: ${CLUSTER_NAME}-cloud
@@ -151,32 +165,38 @@ spec:
   template:
     spec:
       providerID: nutanix://${CLUSTER_NAME} # The provider replaces this value with the machine's ID.
-      bootType: ${NUTANIX_MACHINE_BOOT_TYPE:=legacy}
+      bootType: ${NUTANIX_MACHINE_BOOT_TYPE/${NUTANIX_MACHINE_BOOT_TYPE:=-}/${_UNSET_/#${NUTANIX_MACHINE_BOOT_TYPE/${NUTANIX_MACHINE_BOOT_TYPE#["']}/}/|-}}
+        ${NUTANIX_MACHINE_BOOT_TYPE:=legacy}
       cluster:
         type: name
-        name: ${NUTANIX_PRISM_ELEMENT_CLUSTER_NAME}
+        name: ${NUTANIX_PRISM_ELEMENT_CLUSTER_NAME/${NUTANIX_PRISM_ELEMENT_CLUSTER_NAME:=-}/${_UNSET_/#${NUTANIX_PRISM_ELEMENT_CLUSTER_NAME/${NUTANIX_PRISM_ELEMENT_CLUSTER_NAME#["']}/}/|-}}
+          ${NUTANIX_PRISM_ELEMENT_CLUSTER_NAME}
       subnet:
       - type: name
-        name: ${NUTANIX_SUBNET_NAME}
+        name: ${NUTANIX_SUBNET_NAME/${NUTANIX_SUBNET_NAME:=-}/${_UNSET_/#${NUTANIX_SUBNET_NAME/${NUTANIX_SUBNET_NAME#["']}/}/|-}}
+          ${NUTANIX_SUBNET_NAME}
       image:
         type: name
-        name: ${NUTANIX_MACHINE_TEMPLATE_IMAGE_NAME}
+        name: ${NUTANIX_MACHINE_TEMPLATE_IMAGE_NAME/${NUTANIX_MACHINE_TEMPLATE_IMAGE_NAME:=-}/${_UNSET_/#${NUTANIX_MACHINE_TEMPLATE_IMAGE_NAME/${NUTANIX_MACHINE_TEMPLATE_IMAGE_NAME#["']}/}/|-}}
+          ${NUTANIX_MACHINE_TEMPLATE_IMAGE_NAME}
       vcpuSockets: ${NUTANIX_CONTROL_PLANE_VCPUS:=2}
       vcpusPerSocket: 1
-      memorySize: ${NUTANIX_CONTROL_PLANE_MEMORY_SIZE:=4Gi}
-      systemDiskSize: ${NUTANIX_CONTROL_PLANE_DISK_SIZE:=40Gi}
+      memorySize: ${NUTANIX_CONTROL_PLANE_MEMORY_SIZE/${NUTANIX_CONTROL_PLANE_MEMORY_SIZE:=-}/${_UNSET_/#${NUTANIX_CONTROL_PLANE_MEMORY_SIZE/${NUTANIX_CONTROL_PLANE_MEMORY_SIZE#["']}/}/|-}}
+        ${NUTANIX_CONTROL_PLANE_MEMORY_SIZE:=4Gi}
+      systemDiskSize: ${NUTANIX_CONTROL_PLANE_DISK_SIZE/${NUTANIX_CONTROL_PLANE_DISK_SIZE:=-}/${_UNSET_/#${NUTANIX_CONTROL_PLANE_DISK_SIZE/${NUTANIX_CONTROL_PLANE_DISK_SIZE#["']}/}/|-}}
+        ${NUTANIX_CONTROL_PLANE_DISK_SIZE:=40Gi}
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachineDeployment
 metadata:
   name: ${CLUSTER_NAME}-md-0
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   replicas: ${WORKER_MACHINE_COUNT:=0}
   selector: {}
   template:
     spec:
-      clusterName: ${CLUSTER_NAME}
+      clusterName: "${CLUSTER_NAME}"
       version: ${KUBERNETES_VERSION}
       bootstrap:
         configRef:
@@ -196,20 +216,26 @@ spec:
   template:
     spec:
       providerID: nutanix://${CLUSTER_NAME} # The provider replaces this value with the machine's ID.
-      bootType: ${NUTANIX_MACHINE_BOOT_TYPE:=legacy}
+      bootType: ${NUTANIX_MACHINE_BOOT_TYPE/${NUTANIX_MACHINE_BOOT_TYPE:=-}/${_UNSET_/#${NUTANIX_MACHINE_BOOT_TYPE/${NUTANIX_MACHINE_BOOT_TYPE#["']}/}/|-}}
+        ${NUTANIX_MACHINE_BOOT_TYPE:=legacy}
       cluster:
         type: name
-        name: ${NUTANIX_PRISM_ELEMENT_CLUSTER_NAME}
+        name: ${NUTANIX_PRISM_ELEMENT_CLUSTER_NAME/${NUTANIX_PRISM_ELEMENT_CLUSTER_NAME:=-}/${_UNSET_/#${NUTANIX_PRISM_ELEMENT_CLUSTER_NAME/${NUTANIX_PRISM_ELEMENT_CLUSTER_NAME#["']}/}/|-}}
+          ${NUTANIX_PRISM_ELEMENT_CLUSTER_NAME}
       subnet:
       - type: name
-        name: ${NUTANIX_SUBNET_NAME}
+        name: ${NUTANIX_SUBNET_NAME/${NUTANIX_SUBNET_NAME:=-}/${_UNSET_/#${NUTANIX_SUBNET_NAME/${NUTANIX_SUBNET_NAME#["']}/}/|-}}
+          ${NUTANIX_SUBNET_NAME}
       image:
         type: name
-        name: ${NUTANIX_MACHINE_TEMPLATE_IMAGE_NAME}
+        name: ${NUTANIX_MACHINE_TEMPLATE_IMAGE_NAME/${NUTANIX_MACHINE_TEMPLATE_IMAGE_NAME:=-}/${_UNSET_/#${NUTANIX_MACHINE_TEMPLATE_IMAGE_NAME/${NUTANIX_MACHINE_TEMPLATE_IMAGE_NAME#["']}/}/|-}}
+          ${NUTANIX_MACHINE_TEMPLATE_IMAGE_NAME}
       vcpuSockets: ${NUTANIX_WORKER_VCPUS:=2}
       vcpusPerSocket: 1
-      memorySize: ${NUTANIX_WORKER_MEMORY_SIZE:=4Gi}
-      systemDiskSize: ${NUTANIX_WORKER_DISK_SIZE:=40Gi}
+      memorySize: ${NUTANIX_WORKER_MEMORY_SIZE/${NUTANIX_WORKER_MEMORY_SIZE:=-}/${_UNSET_/#${NUTANIX_WORKER_MEMORY_SIZE/${NUTANIX_WORKER_MEMORY_SIZE#["']}/}/|-}}
+        ${NUTANIX_WORKER_MEMORY_SIZE:=4Gi}
+      systemDiskSize: ${NUTANIX_WORKER_DISK_SIZE/${NUTANIX_WORKER_DISK_SIZE:=-}/${_UNSET_/#${NUTANIX_WORKER_DISK_SIZE/${NUTANIX_WORKER_DISK_SIZE#["']}/}/|-}}
+        ${NUTANIX_WORKER_DISK_SIZE:=40Gi}
 ---
 apiVersion: bootstrap.cluster.x-k8s.io/v1beta4
 kind: KThreesConfigTemplate
@@ -226,7 +252,7 @@ kind: MachineHealthCheck
 metadata:
   name: ${CLUSTER_NAME}-control-plane
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   selector:
     matchLabels:
       cluster.x-k8s.io/control-plane: ""
@@ -241,7 +267,7 @@ kind: MachineHealthCheck
 metadata:
   name: ${CLUSTER_NAME}-md-0
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   selector:
     matchLabels:
       cluster.x-k8s.io/deployment-name: ${CLUSTER_NAME}-md-0

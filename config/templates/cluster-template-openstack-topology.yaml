@@ -1,8 +1,20 @@
 # A cluster that uses the ClusterClass in clusterclass-k3s-openstack.yaml. Apply that file to the same namespace first.
+#
+# Each long expression below yields "|-", so that the variable in the next line is text even if it looks like 123, yes or a: b.
+# It yields nothing if that variable is empty, or begins with a quote of its own. These are the variables:
+#   OPENSTACK_FAILURE_DOMAIN: ${OPENSTACK_FAILURE_DOMAIN:=nova}
+#   OPENSTACK_CLOUD: ${OPENSTACK_CLOUD}
+#   OPENSTACK_EXTERNAL_NETWORK_ID: ${OPENSTACK_EXTERNAL_NETWORK_ID}
+#   OPENSTACK_NODE_CIDR: ${OPENSTACK_NODE_CIDR:=10.6.0.0/24}
+#   OPENSTACK_DNS_NAMESERVER: ${OPENSTACK_DNS_NAMESERVER}
+#   OPENSTACK_CONTROL_PLANE_MACHINE_FLAVOR: ${OPENSTACK_CONTROL_PLANE_MACHINE_FLAVOR}
+#   OPENSTACK_IMAGE_NAME: ${OPENSTACK_IMAGE_NAME}
+#   OPENSTACK_SSH_KEY_NAME: ${OPENSTACK_SSH_KEY_NAME:=""}
+#   OPENSTACK_WORKER_MACHINE_FLAVOR: ${OPENSTACK_WORKER_MACHINE_FLAVOR}
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
 spec:
   clusterNetwork:
     pods:
@@ -20,21 +32,30 @@ spec:
       - class: worker
         name: md-0
         replicas: ${WORKER_MACHINE_COUNT:=0}
-        failureDomain: ${OPENSTACK_FAILURE_DOMAIN:=nova}
+        failureDomain: ${OPENSTACK_FAILURE_DOMAIN/${OPENSTACK_FAILURE_DOMAIN:=-}/${_UNSET_/#${OPENSTACK_FAILURE_DOMAIN/${OPENSTACK_FAILURE_DOMAIN#["']}/}/|-}}
+          ${OPENSTACK_FAILURE_DOMAIN:=nova}
     variables:
     - name: cloud
-      value: ${OPENSTACK_CLOUD}
+      value: ${OPENSTACK_CLOUD/${OPENSTACK_CLOUD:=-}/${_UNSET_/#${OPENSTACK_CLOUD/${OPENSTACK_CLOUD#["']}/}/|-}}
+        ${OPENSTACK_CLOUD}
     - name: externalNetworkID
-      value: ${OPENSTACK_EXTERNAL_NETWORK_ID}
+      value: ${OPENSTACK_EXTERNAL_NETWORK_ID/${OPENSTACK_EXTERNAL_NETWORK_ID:=-}/${_UNSET_/#${OPENSTACK_EXTERNAL_NETWORK_ID/${OPENSTACK_EXTERNAL_NETWORK_ID#["']}/}/|-}}
+        ${OPENSTACK_EXTERNAL_NETWORK_ID}
     - name: nodeCIDR
-      value: ${OPENSTACK_NODE_CIDR:=10.6.0.0/24}
+      value: ${OPENSTACK_NODE_CIDR/${OPENSTACK_NODE_CIDR:=-}/${_UNSET_/#${OPENSTACK_NODE_CIDR/${OPENSTACK_NODE_CIDR#["']}/}/|-}}
+        ${OPENSTACK_NODE_CIDR:=10.6.0.0/24}
     - name: dnsNameserver
-      value: ${OPENSTACK_DNS_NAMESERVER}
+      value: ${OPENSTACK_DNS_NAMESERVER/${OPENSTACK_DNS_NAMESERVER:=-}/${_UNSET_/#${OPENSTACK_DNS_NAMESERVER/${OPENSTACK_DNS_NAMESERVER#["']}/}/|-}}
+        ${OPENSTACK_DNS_NAMESERVER}
     - name: controlPlaneMachineFlavor
-      value: ${OPENSTACK_CONTROL_PLANE_MACHINE_FLAVOR}
+      value: ${OPENSTACK_CONTROL_PLANE_MACHINE_FLAVOR/${OPENSTACK_CONTROL_PLANE_MACHINE_FLAVOR:=-}/${_UNSET_/#${OPENSTACK_CONTROL_PLANE_MACHINE_FLAVOR/${OPENSTACK_CONTROL_PLANE_MACHINE_FLAVOR#["']}/}/|-}}
+        ${OPENSTACK_CONTROL_PLANE_MACHINE_FLAVOR}
     - name: imageName
-      value: ${OPENSTACK_IMAGE_NAME}
+      value: ${OPENSTACK_IMAGE_NAME/${OPENSTACK_IMAGE_NAME:=-}/${_UNSET_/#${OPENSTACK_IMAGE_NAME/${OPENSTACK_IMAGE_NAME#["']}/}/|-}}
+        ${OPENSTACK_IMAGE_NAME}
     - name: sshKeyName
-      value: ${OPENSTACK_SSH_KEY_NAME:=""}
+      value: ${OPENSTACK_SSH_KEY_NAME/${OPENSTACK_SSH_KEY_NAME:=-}/${_UNSET_/#${OPENSTACK_SSH_KEY_NAME/${OPENSTACK_SSH_KEY_NAME#["']}/}/|-}}
+        ${OPENSTACK_SSH_KEY_NAME:=""}
     - name: workerMachineFlavor
-      value: ${OPENSTACK_WORKER_MACHINE_FLAVOR}
+      value: ${OPENSTACK_WORKER_MACHINE_FLAVOR/${OPENSTACK_WORKER_MACHINE_FLAVOR:=-}/${_UNSET_/#${OPENSTACK_WORKER_MACHINE_FLAVOR/${OPENSTACK_WORKER_MACHINE_FLAVOR#["']}/}/|-}}
+        ${OPENSTACK_WORKER_MACHINE_FLAVOR}

@@ -1,8 +1,19 @@
 # OpenStack, behind an Octavia load balancer. The Secret <cluster>-cloud must contain clouds.yaml, and cacert if needed.
+#
+# Each long expression below yields "|-", so that the variable in the next line is text even if it looks like 123, yes or a: b.
+# It yields nothing if that variable is empty, or begins with a quote of its own. These are the variables:
+#   OPENSTACK_CLOUD: ${OPENSTACK_CLOUD}
+#   OPENSTACK_EXTERNAL_NETWORK_ID: ${OPENSTACK_EXTERNAL_NETWORK_ID}
+#   OPENSTACK_NODE_CIDR: ${OPENSTACK_NODE_CIDR:=10.6.0.0/24}
+#   OPENSTACK_CONTROL_PLANE_MACHINE_FLAVOR: ${OPENSTACK_CONTROL_PLANE_MACHINE_FLAVOR}
+#   OPENSTACK_IMAGE_NAME: ${OPENSTACK_IMAGE_NAME}
+#   OPENSTACK_SSH_KEY_NAME: ${OPENSTACK_SSH_KEY_NAME:=""}
+#   OPENSTACK_FAILURE_DOMAIN: ${OPENSTACK_FAILURE_DOMAIN:=nova}
+#   OPENSTACK_WORKER_MACHINE_FLAVOR: ${OPENSTACK_WORKER_MACHINE_FLAVOR}
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
 spec:
   clusterNetwork:
     pods:
@@ -16,22 +27,25 @@ spec:
   infrastructureRef:
     apiGroup: infrastructure.cluster.x-k8s.io
     kind: OpenStackCluster
-    name: ${CLUSTER_NAME}
+    name: "${CLUSTER_NAME}"
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: OpenStackCluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
 spec:
   identityRef:
     name: ${CLUSTER_NAME}-cloud
-    cloudName: ${OPENSTACK_CLOUD}
+    cloudName: ${OPENSTACK_CLOUD/${OPENSTACK_CLOUD:=-}/${_UNSET_/#${OPENSTACK_CLOUD/${OPENSTACK_CLOUD#["']}/}/|-}}
+      ${OPENSTACK_CLOUD}
   externalNetwork:
-    id: ${OPENSTACK_EXTERNAL_NETWORK_ID}
+    id: ${OPENSTACK_EXTERNAL_NETWORK_ID/${OPENSTACK_EXTERNAL_NETWORK_ID:=-}/${_UNSET_/#${OPENSTACK_EXTERNAL_NETWORK_ID/${OPENSTACK_EXTERNAL_NETWORK_ID#["']}/}/|-}}
+      ${OPENSTACK_EXTERNAL_NETWORK_ID}
   apiServerLoadBalancer:
     enabled: true
   managedSubnets:
-  - cidr: ${OPENSTACK_NODE_CIDR:=10.6.0.0/24}
+  - cidr: ${OPENSTACK_NODE_CIDR/${OPENSTACK_NODE_CIDR:=-}/${_UNSET_/#${OPENSTACK_NODE_CIDR/${OPENSTACK_NODE_CIDR#["']}/}/|-}}
+      ${OPENSTACK_NODE_CIDR:=10.6.0.0/24}
     dnsNameservers: ["${OPENSTACK_DNS_NAMESERVER}"]
   managedSecurityGroups:
     allNodesSecurityGroupRules: # Allow flannel, K3s' default CNI.
@@ -43,6 +57,23 @@ spec:
       portRangeMin: 8472
       portRangeMax: 8472
       remoteManagedGroups: [controlplane, worker]
+    controlPlaneNodesSecurityGroupRules: # Octavia sends connections to the servers too. The provider opens these ports only on workers.
+    - name: node-ports-tcp
+      direction: ingress
+      etherType: IPv4
+      protocol: tcp
+      portRangeMin: 30000
+      portRangeMax: 32767
+      remoteIPPrefix: ${OPENSTACK_NODE_CIDR/${OPENSTACK_NODE_CIDR:=-}/${_UNSET_/#${OPENSTACK_NODE_CIDR/${OPENSTACK_NODE_CIDR#["']}/}/|-}}
+        ${OPENSTACK_NODE_CIDR:=10.6.0.0/24}
+    - name: node-ports-udp
+      direction: ingress
+      etherType: IPv4
+      protocol: udp
+      portRangeMin: 30000
+      portRangeMax: 32767
+      remoteIPPrefix: ${OPENSTACK_NODE_CIDR/${OPENSTACK_NODE_CIDR:=-}/${_UNSET_/#${OPENSTACK_NODE_CIDR/${OPENSTACK_NODE_CIDR#["']}/}/|-}}
+        ${OPENSTACK_NODE_CIDR:=10.6.0.0/24}
 ---
 apiVersion: controlplane.cluster.x-k8s.io/v1beta4
 kind: KThreesControlPlane
@@ -65,6 +96,9 @@ spec:
       disableComponents: [servicelb, traefik] # The cloud provides load balancers. Traefik's would be left behind when the cluster is deleted.
     agentConfig:
       cloudProvider: external
+      # Without these, the cloud controller manager looks for a server with the host's name, to which some images add a domain.
+      nodeName: "{{ v1.local_hostname }}"
+      providerID: "openstack:///{{ v1.instance_id }}"
     files:
     # The bootstrap data have secrets: pods can't read them from the metadata service with this.
     - path: /etc/systemd/system/k3s.service.d/metadata.conf
@@ -87,19 +121,19 @@ spec:
           bootstrap: true # It is installed in spite of the taint.
           valuesContent: |
             cluster:
-              name: ${CLUSTER_NAME}
+              name: "${CLUSTER_NAME}"
             dnsPolicy: Default # The cluster's own DNS waits for the Nodes, which wait for this.
             nodeSelector:
               node-role.kubernetes.io/control-plane: "true"
             secret:
               create: false
               name: cloud-config
-    - path: /etc/cloud-controller-manager/clouds.yaml
+    - path: "/etc/cloud-controller-manager/clouds.yaml"
       contentFrom:
         secret:
           name: ${CLUSTER_NAME}-cloud
           key: clouds.yaml
-    - path: /etc/cloud-controller-manager/cloud.conf
+    - path: "/etc/cloud-controller-manager/cloud.conf"
       content: |
         [Global]
         use-clouds = true
@@ -121,25 +155,29 @@ metadata:
 spec:
   template:
     spec:
-      flavor: ${OPENSTACK_CONTROL_PLANE_MACHINE_FLAVOR}
+      flavor: ${OPENSTACK_CONTROL_PLANE_MACHINE_FLAVOR/${OPENSTACK_CONTROL_PLANE_MACHINE_FLAVOR:=-}/${_UNSET_/#${OPENSTACK_CONTROL_PLANE_MACHINE_FLAVOR/${OPENSTACK_CONTROL_PLANE_MACHINE_FLAVOR#["']}/}/|-}}
+        ${OPENSTACK_CONTROL_PLANE_MACHINE_FLAVOR}
       image:
         filter:
-          name: ${OPENSTACK_IMAGE_NAME}
-      sshKeyName: ${OPENSTACK_SSH_KEY_NAME:=""}
+          name: ${OPENSTACK_IMAGE_NAME/${OPENSTACK_IMAGE_NAME:=-}/${_UNSET_/#${OPENSTACK_IMAGE_NAME/${OPENSTACK_IMAGE_NAME#["']}/}/|-}}
+            ${OPENSTACK_IMAGE_NAME}
+      sshKeyName: ${OPENSTACK_SSH_KEY_NAME/${OPENSTACK_SSH_KEY_NAME:=-}/${_UNSET_/#${OPENSTACK_SSH_KEY_NAME/${OPENSTACK_SSH_KEY_NAME#["']}/}/|-}}
+        ${OPENSTACK_SSH_KEY_NAME:=""}
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachineDeployment
 metadata:
   name: ${CLUSTER_NAME}-md-0
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   replicas: ${WORKER_MACHINE_COUNT:=0}
   selector: {}
   template:
     spec:
-      clusterName: ${CLUSTER_NAME}
+      clusterName: "${CLUSTER_NAME}"
       version: ${KUBERNETES_VERSION}
-      failureDomain: ${OPENSTACK_FAILURE_DOMAIN:=nova}
+      failureDomain: ${OPENSTACK_FAILURE_DOMAIN/${OPENSTACK_FAILURE_DOMAIN:=-}/${_UNSET_/#${OPENSTACK_FAILURE_DOMAIN/${OPENSTACK_FAILURE_DOMAIN#["']}/}/|-}}
+        ${OPENSTACK_FAILURE_DOMAIN:=nova}
       bootstrap:
         configRef:
           apiGroup: bootstrap.cluster.x-k8s.io
@@ -157,11 +195,14 @@ metadata:
 spec:
   template:
     spec:
-      flavor: ${OPENSTACK_WORKER_MACHINE_FLAVOR}
+      flavor: ${OPENSTACK_WORKER_MACHINE_FLAVOR/${OPENSTACK_WORKER_MACHINE_FLAVOR:=-}/${_UNSET_/#${OPENSTACK_WORKER_MACHINE_FLAVOR/${OPENSTACK_WORKER_MACHINE_FLAVOR#["']}/}/|-}}
+        ${OPENSTACK_WORKER_MACHINE_FLAVOR}
       image:
         filter:
-          name: ${OPENSTACK_IMAGE_NAME}
-      sshKeyName: ${OPENSTACK_SSH_KEY_NAME:=""}
+          name: ${OPENSTACK_IMAGE_NAME/${OPENSTACK_IMAGE_NAME:=-}/${_UNSET_/#${OPENSTACK_IMAGE_NAME/${OPENSTACK_IMAGE_NAME#["']}/}/|-}}
+            ${OPENSTACK_IMAGE_NAME}
+      sshKeyName: ${OPENSTACK_SSH_KEY_NAME/${OPENSTACK_SSH_KEY_NAME:=-}/${_UNSET_/#${OPENSTACK_SSH_KEY_NAME/${OPENSTACK_SSH_KEY_NAME#["']}/}/|-}}
+        ${OPENSTACK_SSH_KEY_NAME:=""}
 ---
 apiVersion: bootstrap.cluster.x-k8s.io/v1beta4
 kind: KThreesConfigTemplate
@@ -172,6 +213,9 @@ spec:
     spec:
       agentConfig:
         cloudProvider: external
+        # Without these, the cloud controller manager looks for a server with the host's name, to which some images add a domain.
+        nodeName: "{{ v1.local_hostname }}"
+        providerID: "openstack:///{{ v1.instance_id }}"
       files:
       # This rule blocks pods from reading the bootstrap data from the metadata service.
       - path: /etc/systemd/system/k3s-agent.service.d/metadata.conf
@@ -184,7 +228,7 @@ kind: MachineHealthCheck
 metadata:
   name: ${CLUSTER_NAME}-control-plane
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   selector:
     matchLabels:
       cluster.x-k8s.io/control-plane: ""
@@ -199,7 +243,7 @@ kind: MachineHealthCheck
 metadata:
   name: ${CLUSTER_NAME}-md-0
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   selector:
     matchLabels:
       cluster.x-k8s.io/deployment-name: ${CLUSTER_NAME}-md-0

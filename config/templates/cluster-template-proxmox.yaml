@@ -1,9 +1,16 @@
 # Proxmox VE, with a virtual IP from kube-vip. The Secret <cluster>-cloud must contain url, token and secret. There is no
 # cloud controller manager: the provider ID comes from the instance data. Needs CAPMOX v0.8 or later.
+#
+# Each long expression below yields "|-", so that the variable in the next line is text even if it looks like 123, yes or a: b.
+# It yields nothing if that variable is empty, or begins with a quote of its own. These are the variables:
+#   GATEWAY: ${GATEWAY}
+#   PROXMOX_SOURCENODE: ${PROXMOX_SOURCENODE}
+#   BOOT_VOLUME_DEVICE: ${BOOT_VOLUME_DEVICE:=scsi0}
+#   BRIDGE: ${BRIDGE:=vmbr0}
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
 spec:
   clusterNetwork:
     pods:
@@ -17,22 +24,24 @@ spec:
   infrastructureRef:
     apiGroup: infrastructure.cluster.x-k8s.io
     kind: ProxmoxCluster
-    name: ${CLUSTER_NAME}
+    name: "${CLUSTER_NAME}"
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1alpha2
 kind: ProxmoxCluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
 spec:
   credentialsRef:
     name: ${CLUSTER_NAME}-cloud
   controlPlaneEndpoint:
-    host: ${CONTROL_PLANE_ENDPOINT_IP}
+    host: "${CONTROL_PLANE_ENDPOINT_IP}"
     port: 6443
+  allowedNodes: ${ALLOWED_NODES:=[]} # A list such as [pve1,pve2]. If it is empty, all machines run on the source node.
   ipv4Config:
     addresses: ["${NODE_IP_RANGE}"]
     prefix: ${IP_PREFIX:=24}
-    gateway: ${GATEWAY}
+    gateway: ${GATEWAY/${GATEWAY:=-}/${_UNSET_/#${GATEWAY/${GATEWAY#["']}/}/|-}}
+      ${GATEWAY}
   dnsServers: ["${DNS_SERVER}"]
 ---
 apiVersion: controlplane.cluster.x-k8s.io/v1beta4
@@ -74,7 +83,7 @@ spec:
           - operator: Exists
           containers:
           - name: kube-vip
-            image: ${KUBE_VIP_IMAGE:=ghcr.io/kube-vip/kube-vip:v1.2.3}
+            image: !!str ${KUBE_VIP_IMAGE:=ghcr.io/kube-vip/kube-vip:v1.2.3}
             args: [manager]
             env:
             - {name: cp_enable, value: "true"}
@@ -82,7 +91,7 @@ spec:
             - {name: port, value: "6443"}
             - {name: vip_arp, value: "true"}
             - {name: vip_subnet, value: "32"}
-            - {name: vip_interface, value: ${VIP_NETWORK_INTERFACE:=""}} # Empty: the one of the default route.
+            - {name: vip_interface, value: !!str ${VIP_NETWORK_INTERFACE:=""}} # Empty: the one of the default route.
             - {name: vip_leaderelection, value: "true"}
             - {name: vip_leaseduration, value: "15"}
             - {name: vip_renewdeadline, value: "10"}
@@ -117,20 +126,26 @@ metadata:
 spec:
   template:
     spec:
-      sourceNode: ${PROXMOX_SOURCENODE}
+      sourceNode: ${PROXMOX_SOURCENODE/${PROXMOX_SOURCENODE:=-}/${_UNSET_/#${PROXMOX_SOURCENODE/${PROXMOX_SOURCENODE#["']}/}/|-}}
+        ${PROXMOX_SOURCENODE}
       templateID: ${TEMPLATE_VMID}
       full: true
+      tags: [capk3s] # The provider starts a clone only after it has changed something in it.
+      checks:
+        skipCloudInitStatus: true # A mere warning from cloud-init would fail the Machine. The health check replaces one without a Node.
       numSockets: 1
       numCores: ${PROXMOX_CONTROL_PLANE_CORES:=2}
       memoryMiB: ${PROXMOX_CONTROL_PLANE_MEMORY_MIB:=4096}
       disks:
         bootVolume:
-          disk: ${BOOT_VOLUME_DEVICE:=scsi0}
+          disk: ${BOOT_VOLUME_DEVICE/${BOOT_VOLUME_DEVICE:=-}/${_UNSET_/#${BOOT_VOLUME_DEVICE/${BOOT_VOLUME_DEVICE#["']}/}/|-}}
+            ${BOOT_VOLUME_DEVICE:=scsi0}
           sizeGb: ${PROXMOX_CONTROL_PLANE_DISK_GB:=40}
       network:
         networkDevices:
         - name: net0
-          bridge: ${BRIDGE:=vmbr0}
+          bridge: ${BRIDGE/${BRIDGE:=-}/${_UNSET_/#${BRIDGE/${BRIDGE#["']}/}/|-}}
+            ${BRIDGE:=vmbr0}
           model: virtio
           defaultIPv4: true
           defaultIPv6: true
@@ -140,12 +155,12 @@ kind: MachineDeployment
 metadata:
   name: ${CLUSTER_NAME}-md-0
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   replicas: ${WORKER_MACHINE_COUNT:=0}
   selector: {}
   template:
     spec:
-      clusterName: ${CLUSTER_NAME}
+      clusterName: "${CLUSTER_NAME}"
       version: ${KUBERNETES_VERSION}
       bootstrap:
         configRef:
@@ -164,20 +179,26 @@ metadata:
 spec:
   template:
     spec:
-      sourceNode: ${PROXMOX_SOURCENODE}
+      sourceNode: ${PROXMOX_SOURCENODE/${PROXMOX_SOURCENODE:=-}/${_UNSET_/#${PROXMOX_SOURCENODE/${PROXMOX_SOURCENODE#["']}/}/|-}}
+        ${PROXMOX_SOURCENODE}
       templateID: ${TEMPLATE_VMID}
       full: true
+      tags: [capk3s] # The provider starts a clone only after it has changed something in it.
+      checks:
+        skipCloudInitStatus: true # A mere warning from cloud-init would fail the Machine. The health check replaces one without a Node.
       numSockets: 1
       numCores: ${PROXMOX_WORKER_CORES:=2}
       memoryMiB: ${PROXMOX_WORKER_MEMORY_MIB:=4096}
       disks:
         bootVolume:
-          disk: ${BOOT_VOLUME_DEVICE:=scsi0}
+          disk: ${BOOT_VOLUME_DEVICE/${BOOT_VOLUME_DEVICE:=-}/${_UNSET_/#${BOOT_VOLUME_DEVICE/${BOOT_VOLUME_DEVICE#["']}/}/|-}}
+            ${BOOT_VOLUME_DEVICE:=scsi0}
           sizeGb: ${PROXMOX_WORKER_DISK_GB:=40}
       network:
         networkDevices:
         - name: net0
-          bridge: ${BRIDGE:=vmbr0}
+          bridge: ${BRIDGE/${BRIDGE:=-}/${_UNSET_/#${BRIDGE/${BRIDGE#["']}/}/|-}}
+            ${BRIDGE:=vmbr0}
           model: virtio
           defaultIPv4: true
           defaultIPv6: true
@@ -197,7 +218,7 @@ kind: MachineHealthCheck
 metadata:
   name: ${CLUSTER_NAME}-control-plane
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   selector:
     matchLabels:
       cluster.x-k8s.io/control-plane: ""
@@ -212,7 +233,7 @@ kind: MachineHealthCheck
 metadata:
   name: ${CLUSTER_NAME}-md-0
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   selector:
     matchLabels:
       cluster.x-k8s.io/deployment-name: ${CLUSTER_NAME}-md-0

@@ -1,8 +1,23 @@
 # A cluster that uses the ClusterClass in clusterclass-k3s-vsphere.yaml. Apply that file to the same namespace first.
+#
+# Each long expression below yields "|-", so that the variable in the next line is text even if it looks like 123, yes or a: b.
+# It yields nothing if that variable is empty, or begins with a quote of its own. These are the variables:
+#   VSPHERE_SERVER: ${VSPHERE_SERVER}
+#   VSPHERE_TLS_THUMBPRINT: ${VSPHERE_TLS_THUMBPRINT}
+#   CONTROL_PLANE_ENDPOINT_IP: ${CONTROL_PLANE_ENDPOINT_IP}
+#   KUBE_VIP_IMAGE: ${KUBE_VIP_IMAGE:=ghcr.io/kube-vip/kube-vip:v1.2.3}
+#   VIP_NETWORK_INTERFACE: ${VIP_NETWORK_INTERFACE:=""}
+#   VSPHERE_DATACENTER: ${VSPHERE_DATACENTER}
+#   VSPHERE_DATASTORE: ${VSPHERE_DATASTORE}
+#   VSPHERE_FOLDER: ${VSPHERE_FOLDER:=./vm}
+#   VSPHERE_RESOURCE_POOL: ${VSPHERE_RESOURCE_POOL:="*/Resources"}
+#   VSPHERE_TEMPLATE: ${VSPHERE_TEMPLATE}
+#   VSPHERE_CLONE_MODE: ${VSPHERE_CLONE_MODE:=fullClone}
+#   VSPHERE_NETWORK: ${VSPHERE_NETWORK}
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
 spec:
   clusterNetwork:
     pods:
@@ -22,27 +37,38 @@ spec:
         replicas: ${WORKER_MACHINE_COUNT:=0}
     variables:
     - name: server
-      value: ${VSPHERE_SERVER}
+      value: ${VSPHERE_SERVER/${VSPHERE_SERVER:=-}/${_UNSET_/#${VSPHERE_SERVER/${VSPHERE_SERVER#["']}/}/|-}}
+        ${VSPHERE_SERVER}
     - name: tlsThumbprint
-      value: ${VSPHERE_TLS_THUMBPRINT}
+      value: ${VSPHERE_TLS_THUMBPRINT/${VSPHERE_TLS_THUMBPRINT:=-}/${_UNSET_/#${VSPHERE_TLS_THUMBPRINT/${VSPHERE_TLS_THUMBPRINT#["']}/}/|-}}
+        ${VSPHERE_TLS_THUMBPRINT}
     - name: controlPlaneEndpointIP
-      value: ${CONTROL_PLANE_ENDPOINT_IP}
+      value: ${CONTROL_PLANE_ENDPOINT_IP/${CONTROL_PLANE_ENDPOINT_IP:=-}/${_UNSET_/#${CONTROL_PLANE_ENDPOINT_IP/${CONTROL_PLANE_ENDPOINT_IP#["']}/}/|-}}
+        ${CONTROL_PLANE_ENDPOINT_IP}
     - name: kubeVipImage
-      value: ${KUBE_VIP_IMAGE:=ghcr.io/kube-vip/kube-vip:v1.2.3}
+      value: ${KUBE_VIP_IMAGE/${KUBE_VIP_IMAGE:=-}/${_UNSET_/#${KUBE_VIP_IMAGE/${KUBE_VIP_IMAGE#["']}/}/|-}}
+        ${KUBE_VIP_IMAGE:=ghcr.io/kube-vip/kube-vip:v1.2.3}
     - name: vipNetworkInterface
-      value: ${VIP_NETWORK_INTERFACE:=""}
+      value: ${VIP_NETWORK_INTERFACE/${VIP_NETWORK_INTERFACE:=-}/${_UNSET_/#${VIP_NETWORK_INTERFACE/${VIP_NETWORK_INTERFACE#["']}/}/|-}}
+        ${VIP_NETWORK_INTERFACE:=""}
     - name: datacenter
-      value: ${VSPHERE_DATACENTER}
+      value: ${VSPHERE_DATACENTER/${VSPHERE_DATACENTER:=-}/${_UNSET_/#${VSPHERE_DATACENTER/${VSPHERE_DATACENTER#["']}/}/|-}}
+        ${VSPHERE_DATACENTER}
     - name: datastore
-      value: ${VSPHERE_DATASTORE}
+      value: ${VSPHERE_DATASTORE/${VSPHERE_DATASTORE:=-}/${_UNSET_/#${VSPHERE_DATASTORE/${VSPHERE_DATASTORE#["']}/}/|-}}
+        ${VSPHERE_DATASTORE}
     - name: folder
-      value: ${VSPHERE_FOLDER:=./vm}
+      value: ${VSPHERE_FOLDER/${VSPHERE_FOLDER:=-}/${_UNSET_/#${VSPHERE_FOLDER/${VSPHERE_FOLDER#["']}/}/|-}}
+        ${VSPHERE_FOLDER:=./vm}
     - name: resourcePool
-      value: ${VSPHERE_RESOURCE_POOL:="*/Resources"}
+      value: ${VSPHERE_RESOURCE_POOL/${VSPHERE_RESOURCE_POOL:=-}/${_UNSET_/#${VSPHERE_RESOURCE_POOL/${VSPHERE_RESOURCE_POOL#["']}/}/|-}}
+        ${VSPHERE_RESOURCE_POOL:="*/Resources"}
     - name: template
-      value: ${VSPHERE_TEMPLATE}
+      value: ${VSPHERE_TEMPLATE/${VSPHERE_TEMPLATE:=-}/${_UNSET_/#${VSPHERE_TEMPLATE/${VSPHERE_TEMPLATE#["']}/}/|-}}
+        ${VSPHERE_TEMPLATE}
     - name: cloneMode
-      value: ${VSPHERE_CLONE_MODE:=fullClone}
+      value: ${VSPHERE_CLONE_MODE/${VSPHERE_CLONE_MODE:=-}/${_UNSET_/#${VSPHERE_CLONE_MODE/${VSPHERE_CLONE_MODE#["']}/}/|-}}
+        ${VSPHERE_CLONE_MODE:=fullClone}
     - name: controlPlaneCPUs
       value: ${VSPHERE_CONTROL_PLANE_CPUS:=2}
     - name: controlPlaneMemoryMiB
@@ -50,7 +76,8 @@ spec:
     - name: controlPlaneDiskGiB
       value: ${VSPHERE_CONTROL_PLANE_DISK_GIB:=40}
     - name: network
-      value: ${VSPHERE_NETWORK}
+      value: ${VSPHERE_NETWORK/${VSPHERE_NETWORK:=-}/${_UNSET_/#${VSPHERE_NETWORK/${VSPHERE_NETWORK#["']}/}/|-}}
+        ${VSPHERE_NETWORK}
     - name: workerCPUs
       value: ${VSPHERE_WORKER_CPUS:=2}
     - name: workerMemoryMiB

@@ -1,9 +1,19 @@
 # vSphere, with a virtual IP from kube-vip. The Secret <cluster>-cloud must contain username and password.
 # Needs CAPV v1.16 or later.
+#
+# Each long expression below yields "|-", so that the variable in the next line is text even if it looks like 123, yes or a: b.
+# It yields nothing if that variable is empty, or begins with a quote of its own. These are the variables:
+#   VSPHERE_TLS_THUMBPRINT: ${VSPHERE_TLS_THUMBPRINT}
+#   VSPHERE_DATASTORE: ${VSPHERE_DATASTORE}
+#   VSPHERE_FOLDER: ${VSPHERE_FOLDER:=./vm}
+#   VSPHERE_RESOURCE_POOL: ${VSPHERE_RESOURCE_POOL:="*/Resources"}
+#   VSPHERE_TEMPLATE: ${VSPHERE_TEMPLATE}
+#   VSPHERE_CLONE_MODE: ${VSPHERE_CLONE_MODE:=fullClone}
+#   VSPHERE_NETWORK: ${VSPHERE_NETWORK}
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
 spec:
   clusterNetwork:
     pods:
@@ -17,20 +27,22 @@ spec:
   infrastructureRef:
     apiGroup: infrastructure.cluster.x-k8s.io
     kind: VSphereCluster
-    name: ${CLUSTER_NAME}
+    name: "${CLUSTER_NAME}"
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 kind: VSphereCluster
 metadata:
-  name: ${CLUSTER_NAME}
+  name: "${CLUSTER_NAME}"
 spec:
-  server: ${VSPHERE_SERVER}
-  thumbprint: ${VSPHERE_TLS_THUMBPRINT}
+  server: "${VSPHERE_SERVER}"
+  thumbprint: ${VSPHERE_TLS_THUMBPRINT/${VSPHERE_TLS_THUMBPRINT:=-}/${_UNSET_/#${VSPHERE_TLS_THUMBPRINT/${VSPHERE_TLS_THUMBPRINT#["']}/}/|-}}
+    ${VSPHERE_TLS_THUMBPRINT}
   identityRef:
     kind: Secret
     name: ${CLUSTER_NAME}-cloud
+  disableClusterModule: true # With the feature gate NodeAntiAffinity, the provider would require a KubeadmControlPlane.
   controlPlaneEndpoint:
-    host: ${CONTROL_PLANE_ENDPOINT_IP}
+    host: "${CONTROL_PLANE_ENDPOINT_IP}"
     port: 6443
 ---
 apiVersion: controlplane.cluster.x-k8s.io/v1beta4
@@ -72,7 +84,7 @@ spec:
           - operator: Exists
           containers:
           - name: kube-vip
-            image: ${KUBE_VIP_IMAGE:=ghcr.io/kube-vip/kube-vip:v1.2.3}
+            image: !!str ${KUBE_VIP_IMAGE:=ghcr.io/kube-vip/kube-vip:v1.2.3}
             args: [manager]
             env:
             - {name: cp_enable, value: "true"}
@@ -80,7 +92,7 @@ spec:
             - {name: port, value: "6443"}
             - {name: vip_arp, value: "true"}
             - {name: vip_subnet, value: "32"}
-            - {name: vip_interface, value: ${VIP_NETWORK_INTERFACE:=""}} # Empty: the one of the default route.
+            - {name: vip_interface, value: !!str ${VIP_NETWORK_INTERFACE:=""}} # Empty: the one of the default route.
             - {name: vip_leaderelection, value: "true"}
             - {name: vip_leaseduration, value: "15"}
             - {name: vip_renewdeadline, value: "10"}
@@ -139,18 +151,18 @@ spec:
               secretName: vsphere-credentials
               secretNamespace: kube-system
             vcenter:
-              ${VSPHERE_SERVER}:
-                server: ${VSPHERE_SERVER}
+              "${VSPHERE_SERVER}":
+                server: "${VSPHERE_SERVER}"
                 datacenters: ["${VSPHERE_DATACENTER}"]
             nodes: # One of the servers has the endpoint's address, too, which isn't that of its Node.
               excludeInternalNetworkSubnetCidr: ${CONTROL_PLANE_ENDPOINT_IP}/32
               excludeExternalNetworkSubnetCidr: ${CONTROL_PLANE_ENDPOINT_IP}/32
-    - path: /etc/cloud-controller-manager/${VSPHERE_SERVER}.username
+    - path: "/etc/cloud-controller-manager/${VSPHERE_SERVER}.username"
       contentFrom:
         secret:
           name: ${CLUSTER_NAME}-cloud
           key: username
-    - path: /etc/cloud-controller-manager/${VSPHERE_SERVER}.password
+    - path: "/etc/cloud-controller-manager/${VSPHERE_SERVER}.password"
       contentFrom:
         secret:
           name: ${CLUSTER_NAME}-cloud
@@ -169,20 +181,27 @@ metadata:
 spec:
   template:
     spec:
-      server: ${VSPHERE_SERVER}
-      thumbprint: ${VSPHERE_TLS_THUMBPRINT}
-      datacenter: ${VSPHERE_DATACENTER}
-      datastore: ${VSPHERE_DATASTORE}
-      folder: ${VSPHERE_FOLDER:=./vm} # The defaults of folder and resourcePool match the provider's own.
-      resourcePool: ${VSPHERE_RESOURCE_POOL:="*/Resources"}
-      template: ${VSPHERE_TEMPLATE}
-      cloneMode: ${VSPHERE_CLONE_MODE:=fullClone} # A linkedClone ignores diskGiB.
+      server: "${VSPHERE_SERVER}"
+      thumbprint: ${VSPHERE_TLS_THUMBPRINT/${VSPHERE_TLS_THUMBPRINT:=-}/${_UNSET_/#${VSPHERE_TLS_THUMBPRINT/${VSPHERE_TLS_THUMBPRINT#["']}/}/|-}}
+        ${VSPHERE_TLS_THUMBPRINT}
+      datacenter: "${VSPHERE_DATACENTER}"
+      datastore: ${VSPHERE_DATASTORE/${VSPHERE_DATASTORE:=-}/${_UNSET_/#${VSPHERE_DATASTORE/${VSPHERE_DATASTORE#["']}/}/|-}}
+        ${VSPHERE_DATASTORE}
+      folder: ${VSPHERE_FOLDER/${VSPHERE_FOLDER:=-}/${_UNSET_/#${VSPHERE_FOLDER/${VSPHERE_FOLDER#["']}/}/|-}} # The defaults of folder and resourcePool match the provider's own.
+        ${VSPHERE_FOLDER:=./vm}
+      resourcePool: ${VSPHERE_RESOURCE_POOL/${VSPHERE_RESOURCE_POOL:=-}/${_UNSET_/#${VSPHERE_RESOURCE_POOL/${VSPHERE_RESOURCE_POOL#["']}/}/|-}}
+        ${VSPHERE_RESOURCE_POOL:="*/Resources"}
+      template: ${VSPHERE_TEMPLATE/${VSPHERE_TEMPLATE:=-}/${_UNSET_/#${VSPHERE_TEMPLATE/${VSPHERE_TEMPLATE#["']}/}/|-}}
+        ${VSPHERE_TEMPLATE}
+      cloneMode: ${VSPHERE_CLONE_MODE/${VSPHERE_CLONE_MODE:=-}/${_UNSET_/#${VSPHERE_CLONE_MODE/${VSPHERE_CLONE_MODE#["']}/}/|-}} # A linkedClone ignores diskGiB.
+        ${VSPHERE_CLONE_MODE:=fullClone}
       numCPUs: ${VSPHERE_CONTROL_PLANE_CPUS:=2}
       memoryMiB: ${VSPHERE_CONTROL_PLANE_MEMORY_MIB:=4096}
       diskGiB: ${VSPHERE_CONTROL_PLANE_DISK_GIB:=40}
       network:
         devices:
-        - networkName: ${VSPHERE_NETWORK}
+        - networkName: ${VSPHERE_NETWORK/${VSPHERE_NETWORK:=-}/${_UNSET_/#${VSPHERE_NETWORK/${VSPHERE_NETWORK#["']}/}/|-}}
+            ${VSPHERE_NETWORK}
           dhcp4: true
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
@@ -190,12 +209,12 @@ kind: MachineDeployment
 metadata:
   name: ${CLUSTER_NAME}-md-0
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   replicas: ${WORKER_MACHINE_COUNT:=0}
   selector: {}
   template:
     spec:
-      clusterName: ${CLUSTER_NAME}
+      clusterName: "${CLUSTER_NAME}"
       version: ${KUBERNETES_VERSION}
       bootstrap:
         configRef:
@@ -214,20 +233,27 @@ metadata:
 spec:
   template:
     spec:
-      server: ${VSPHERE_SERVER}
-      thumbprint: ${VSPHERE_TLS_THUMBPRINT}
-      datacenter: ${VSPHERE_DATACENTER}
-      datastore: ${VSPHERE_DATASTORE}
-      folder: ${VSPHERE_FOLDER:=./vm} # The defaults of folder and resourcePool match the provider's own.
-      resourcePool: ${VSPHERE_RESOURCE_POOL:="*/Resources"}
-      template: ${VSPHERE_TEMPLATE}
-      cloneMode: ${VSPHERE_CLONE_MODE:=fullClone} # A linkedClone ignores diskGiB.
+      server: "${VSPHERE_SERVER}"
+      thumbprint: ${VSPHERE_TLS_THUMBPRINT/${VSPHERE_TLS_THUMBPRINT:=-}/${_UNSET_/#${VSPHERE_TLS_THUMBPRINT/${VSPHERE_TLS_THUMBPRINT#["']}/}/|-}}
+        ${VSPHERE_TLS_THUMBPRINT}
+      datacenter: "${VSPHERE_DATACENTER}"
+      datastore: ${VSPHERE_DATASTORE/${VSPHERE_DATASTORE:=-}/${_UNSET_/#${VSPHERE_DATASTORE/${VSPHERE_DATASTORE#["']}/}/|-}}
+        ${VSPHERE_DATASTORE}
+      folder: ${VSPHERE_FOLDER/${VSPHERE_FOLDER:=-}/${_UNSET_/#${VSPHERE_FOLDER/${VSPHERE_FOLDER#["']}/}/|-}} # The defaults of folder and resourcePool match the provider's own.
+        ${VSPHERE_FOLDER:=./vm}
+      resourcePool: ${VSPHERE_RESOURCE_POOL/${VSPHERE_RESOURCE_POOL:=-}/${_UNSET_/#${VSPHERE_RESOURCE_POOL/${VSPHERE_RESOURCE_POOL#["']}/}/|-}}
+        ${VSPHERE_RESOURCE_POOL:="*/Resources"}
+      template: ${VSPHERE_TEMPLATE/${VSPHERE_TEMPLATE:=-}/${_UNSET_/#${VSPHERE_TEMPLATE/${VSPHERE_TEMPLATE#["']}/}/|-}}
+        ${VSPHERE_TEMPLATE}
+      cloneMode: ${VSPHERE_CLONE_MODE/${VSPHERE_CLONE_MODE:=-}/${_UNSET_/#${VSPHERE_CLONE_MODE/${VSPHERE_CLONE_MODE#["']}/}/|-}} # A linkedClone ignores diskGiB.
+        ${VSPHERE_CLONE_MODE:=fullClone}
       numCPUs: ${VSPHERE_WORKER_CPUS:=2}
       memoryMiB: ${VSPHERE_WORKER_MEMORY_MIB:=4096}
       diskGiB: ${VSPHERE_WORKER_DISK_GIB:=40}
       network:
         devices:
-        - networkName: ${VSPHERE_NETWORK}
+        - networkName: ${VSPHERE_NETWORK/${VSPHERE_NETWORK:=-}/${_UNSET_/#${VSPHERE_NETWORK/${VSPHERE_NETWORK#["']}/}/|-}}
+            ${VSPHERE_NETWORK}
           dhcp4: true
 ---
 apiVersion: bootstrap.cluster.x-k8s.io/v1beta4
@@ -245,7 +271,7 @@ kind: MachineHealthCheck
 metadata:
   name: ${CLUSTER_NAME}-control-plane
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   selector:
     matchLabels:
       cluster.x-k8s.io/control-plane: ""
@@ -260,7 +286,7 @@ kind: MachineHealthCheck
 metadata:
   name: ${CLUSTER_NAME}-md-0
 spec:
-  clusterName: ${CLUSTER_NAME}
+  clusterName: "${CLUSTER_NAME}"
   selector:
     matchLabels:
       cluster.x-k8s.io/deployment-name: ${CLUSTER_NAME}-md-0

@@ -10,7 +10,7 @@ spec:
     templateRef:
       apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
       kind: AzureClusterTemplate
-      name: k3s-azure
+      name: k3s-azure-v2
   controlPlane:
     templateRef:
       apiVersion: controlplane.cluster.x-k8s.io/v1beta4
@@ -20,7 +20,7 @@ spec:
       templateRef:
         apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
         kind: AzureMachineTemplate
-        name: k3s-azure-control-plane
+        name: k3s-azure-control-plane-v2
     healthCheck:
       checks: &checks
         nodeStartupTimeoutSeconds: 1800
@@ -39,7 +39,7 @@ spec:
         templateRef:
           apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
           kind: AzureMachineTemplate
-          name: k3s-azure-worker
+          name: k3s-azure-worker-v2
       healthCheck:
         checks: *checks
         remediation:
@@ -93,7 +93,7 @@ spec:
     schema:
       openAPIV3Schema:
         type: string
-        example: c3NoLWVkMjU1MTkgQUFBQQ==
+        example: c3NoLWVkMjU1MTkgQUFBQUMzTnphQzFsWkRJMU5URTVBQUFBSUJuNTJJZjFsTy9KRzZRYmE4UVYyeW9BcXUrSkJRdzhnSGdYZ0FFREZwcW4=
   - name: workerMachineType
     required: true
     schema:
@@ -184,7 +184,7 @@ spec:
                   bootstrap: true # It is installed in spite of the taint.
                   valuesContent: |
                     infra:
-                      clusterName: {{ .builtin.cluster.name }}
+                      clusterName: "{{ .builtin.cluster.name }}"
                     # Without imageTag, this chart has no image for Kubernetes 1.37 and later.
                     cloudNodeManager:
                       imageTag: v1.36.0
@@ -333,7 +333,7 @@ spec:
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: AzureClusterTemplate
 metadata:
-  name: k3s-azure
+  name: k3s-azure-v2
 spec:
   template:
     spec:
@@ -349,6 +349,8 @@ spec:
           role: control-plane
         - name: node
           role: node
+          natGateway:
+            name: node-natgateway # Without a name, each update of the topology would try to clear the generated one.
 ---
 apiVersion: controlplane.cluster.x-k8s.io/v1beta4
 kind: KThreesControlPlaneTemplate
@@ -369,7 +371,7 @@ spec:
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: AzureMachineTemplate
 metadata:
-  name: k3s-azure-control-plane
+  name: k3s-azure-control-plane-v2
 spec:
   template:
     spec:
@@ -383,7 +385,7 @@ spec:
       osDisk:
         osType: Linux
         diskSizeGB: 64
-      sshPublicKey: c3NoLWVkMjU1MTkgQUFBQQ== # If empty, the provider generates a new key on every ClusterClass reconcile.
+      sshPublicKey: c3NoLWVkMjU1MTkgQUFBQUMzTnphQzFsWkRJMU5URTVBQUFBSUJuNTJJZjFsTy9KRzZRYmE4UVYyeW9BcXUrSkJRdzhnSGdYZ0FFREZwcW4= # If empty, the provider generates a new key on every ClusterClass reconcile.
 ---
 apiVersion: bootstrap.cluster.x-k8s.io/v1beta4
 kind: KThreesConfigTemplate
@@ -398,7 +400,7 @@ spec:
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: AzureMachineTemplate
 metadata:
-  name: k3s-azure-worker
+  name: k3s-azure-worker-v2
 spec:
   template:
     spec:
@@ -412,4 +414,4 @@ spec:
       osDisk:
         osType: Linux
         diskSizeGB: 64
-      sshPublicKey: c3NoLWVkMjU1MTkgQUFBQQ== # If empty, the provider generates a new key on every ClusterClass reconcile.
+      sshPublicKey: c3NoLWVkMjU1MTkgQUFBQUMzTnphQzFsWkRJMU5URTVBQUFBSUJuNTJJZjFsTy9KRzZRYmE4UVYyeW9BcXUrSkJRdzhnSGdYZ0FFREZwcW4= # If empty, the provider generates a new key on every ClusterClass reconcile.

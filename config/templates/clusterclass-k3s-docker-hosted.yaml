@@ -213,7 +213,7 @@ spec:
         cluster.x-k8s.io/managed-by: capk3s # The docker provider then creates no load balancer.
     spec:
       controlPlaneEndpoint: # The docker provider would default the port to 6443.
-        host: 172.18.0.2
+        host: "172.18.0.2"
         port: 30443
       backend:
         docker: {}
@@ -226,7 +226,7 @@ spec:
   template:
     spec:
       controlPlaneEndpoint:
-        host: 172.18.0.2
+        host: "172.18.0.2"
         port: 30443
       service:
         type: NodePort

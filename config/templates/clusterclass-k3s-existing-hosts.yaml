@@ -148,14 +148,14 @@ spec:
                   - operator: Exists
                   containers:
                   - name: kube-vip
-                    image: {{ .kubeVipImage }}
+                    image: !!str {{ .kubeVipImage }}
                     args: [manager]
                     env:
                     - {name: cp_enable, value: "true"}
                     - {name: address, value: "{{ .controlPlaneEndpointIP }}"}
                     - {name: port, value: "6443"}
                     - {name: vip_arp, value: "true"}
-                    - {name: vip_interface, value: "{{ .vipNetworkInterface }}"} # Empty: the one of the default route.
+                    - {name: vip_interface, value: !!str "{{ .vipNetworkInterface }}"} # Empty: the one of the default route.
                     - {name: vip_leaderelection, value: "true"}
                     - {name: vip_leaseduration, value: "15"}
                     - {name: vip_renewdeadline, value: "10"}
@@ -303,7 +303,7 @@ spec:
   template:
     spec:
       controlPlaneEndpoint:
-        host: 192.0.2.10
+        host: "192.0.2.10"
         port: 6443
 ---
 apiVersion: controlplane.cluster.x-k8s.io/v1beta4

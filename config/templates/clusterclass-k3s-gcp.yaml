@@ -21,7 +21,7 @@ spec:
       templateRef:
         apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
         kind: GCPMachineTemplate
-        name: k3s-gcp-control-plane
+        name: k3s-gcp-control-plane-v2
     healthCheck:
       checks: &checks
         nodeStartupTimeoutSeconds: 1800
@@ -40,7 +40,7 @@ spec:
         templateRef:
           apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
           kind: GCPMachineTemplate
-          name: k3s-gcp-worker
+          name: k3s-gcp-worker-v2
       healthCheck:
         checks: *checks
         remediation:
@@ -306,7 +306,7 @@ metadata:
 spec:
   template:
     spec:
-      project: project
+      project: "project"
       region: europe-west3
       network:
         name: default
@@ -324,6 +324,7 @@ spec:
           # The load balancer probes /readyz without authentication. Anonymous requests can read only health and version.
           kubeAPIServerArg: [anonymous-auth=true]
         agentConfig:
+          nodeName: "{{ v1.local_hostname }}" # The full host name can be too long for a label.
           providerID: "gce://project/{{ v1.availability_zone }}/{{ v1.local_hostname }}"
         files:
         # The bootstrap data have secrets: pods can't read them from the metadata service with this.
@@ -335,7 +336,7 @@ spec:
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: GCPMachineTemplate
 metadata:
-  name: k3s-gcp-control-plane
+  name: k3s-gcp-control-plane-v2
 spec:
   template:
     spec:
@@ -343,6 +344,10 @@ spec:
       # The provider's default images are selected by Kubernetes version and do not include K3s.
       imageFamily: projects/ubuntu-os-cloud/global/images/family/ubuntu-2404-lts-amd64
       rootDeviceSize: 40
+      rootDeviceType: pd-balanced # The provider's default is a hard disk, which is slow for etcd.
+      serviceAccounts: # The default scope would let a machine use the whole API, which serves the bootstrap data of the others.
+        email: default
+        scopes: ["https://www.googleapis.com/auth/logging.write"]
       publicIP: true # Not needed if the network has Cloud NAT.
 ---
 apiVersion: bootstrap.cluster.x-k8s.io/v1beta4
@@ -353,6 +358,7 @@ spec:
   template:
     spec:
       agentConfig:
+        nodeName: "{{ v1.local_hostname }}" # The full host name can be too long for a label.
         providerID: "gce://project/{{ v1.availability_zone }}/{{ v1.local_hostname }}"
       files:
       # This rule blocks pods from reading the bootstrap data from the metadata service.
@@ -364,7 +370,7 @@ spec:
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: GCPMachineTemplate
 metadata:
-  name: k3s-gcp-worker
+  name: k3s-gcp-worker-v2
 spec:
   template:
     spec:
@@ -372,4 +378,8 @@ spec:
       # The provider's default images are selected by Kubernetes version and do not include K3s.
       imageFamily: projects/ubuntu-os-cloud/global/images/family/ubuntu-2404-lts-amd64
       rootDeviceSize: 40
+      rootDeviceType: pd-balanced # The provider's default is a hard disk, which is slow for etcd.
+      serviceAccounts: # The default scope would let a machine use the whole API, which serves the bootstrap data of the others.
+        email: default
+        scopes: ["https://www.googleapis.com/auth/logging.write"]
       publicIP: true # Not needed if the network has Cloud NAT.

@@ -126,7 +126,7 @@ spec:
         path: /spec/template/spec/sshKeys/hcloud
         valueFrom:
           template: |
-            - name: {{ .sshKey }}
+            - name: {{ ternary .sshKey (toJson .sshKey) (regexMatch `^["']` .sshKey) }}
   - name: servers
     definitions:
     - selector:

@@ -1,4 +1,5 @@
 # Hetzner Cloud, behind a load balancer. The Secret <cluster>-cloud must contain the API token in the key hcloud.
+# Needs CAPH v1.1 or later.
 # In a Cluster of this ClusterClass, set version, replicas, rollout.after and the workers' failure domains in spec.topology.
 # Other per-cluster settings are ClusterClass variables. This file has no clusterctl variables.
 apiVersion: cluster.x-k8s.io/v1beta2
@@ -132,46 +133,7 @@ spec:
         path: /spec/template/spec/sshKeys/hcloud
         valueFrom:
           template: |
-            - name: {{ .sshKey }}
-  - name: servers
-    definitions:
-    - selector:
-        apiVersion: controlplane.cluster.x-k8s.io/v1beta4
-        kind: KThreesControlPlaneTemplate
-        matchResources:
-          controlPlane: true
-      jsonPatches:
-      - op: add
-        path: /spec/template/spec/kthreesConfigSpec/files
-        valueFrom:
-          template: |
-            # The bootstrap data have secrets: pods can't read them from the metadata service with this.
-            - path: /etc/systemd/system/k3s.service.d/metadata.conf
-              content: |
-                [Service]
-                ExecStartPre=-/sbin/ip rule add pref 100 protocol kernel iif cni0 to 169.254.169.254 ipproto tcp dport 80 prohibit
-            # K3s installs the cloud controller manager. It sets the provider ids, and removes the taint from the Nodes.
-            - path: /var/lib/rancher/k3s/server/manifests/cloud-controller-manager.yaml
-              content: |
-                apiVersion: helm.cattle.io/v1
-                kind: HelmChart
-                metadata:
-                  name: hcloud-cloud-controller-manager
-                  namespace: kube-system
-                spec:
-                  repo: https://charts.hetzner.cloud
-                  chart: hcloud-cloud-controller-manager
-                  version: 1.30.1
-                  targetNamespace: kube-system
-                  bootstrap: true # It is installed in spite of the taint.
-                  valuesContent: |
-                    nodeSelector:
-                      node-role.kubernetes.io/control-plane: "true"
-            - path: /etc/cloud-controller-manager/token
-              contentFrom:
-                secret:
-                  name: {{ .builtin.cluster.name }}-cloud
-                  key: hcloud
+            - name: {{ ternary .sshKey (toJson .sshKey) (regexMatch `^["']` .sshKey) }}
   - name: serverMachines
     definitions:
     - selector:
@@ -290,7 +252,7 @@ spec:
           hcloudToken: hcloud
       controlPlaneRegions: ["fsn1"]
       controlPlaneLoadBalancer:
-        region: fsn1
+        region: "fsn1"
         type: lb11
         port: 6443
       sshKeys:
@@ -316,10 +278,29 @@ spec:
           flannelBackend: wireguard-native # Encrypt pod traffic, because the machines have no private network.
         agentConfig:
           cloudProvider: external
-        postK3sCommands:
-        # The cloud controller manager reads its credentials from a Secret.
-        - >-
-          until k3s kubectl create secret generic hcloud --namespace kube-system --from-file /etc/cloud-controller-manager --dry-run=client --output yaml | k3s kubectl apply --server-side --filename -; do sleep 5; done
+        files:
+        # The bootstrap data have secrets: pods can't read them from the metadata service with this.
+        - path: /etc/systemd/system/k3s.service.d/metadata.conf
+          content: |
+            [Service]
+            ExecStartPre=-/sbin/ip rule add pref 100 protocol kernel iif cni0 to 169.254.169.254 ipproto tcp dport 80 prohibit
+        # K3s installs the cloud controller manager. It sets the provider ids, and removes the taint from the Nodes.
+        - path: /var/lib/rancher/k3s/server/manifests/cloud-controller-manager.yaml
+          content: |
+            apiVersion: helm.cattle.io/v1
+            kind: HelmChart
+            metadata:
+              name: hcloud-cloud-controller-manager
+              namespace: kube-system
+            spec:
+              repo: https://charts.hetzner.cloud
+              chart: hcloud-cloud-controller-manager
+              version: 1.35.0
+              targetNamespace: kube-system
+              bootstrap: true # It is installed in spite of the taint.
+              valuesContent: |
+                nodeSelector:
+                  node-role.kubernetes.io/control-plane: "true"
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: HCloudMachineTemplate

@@ -21,7 +21,7 @@ spec:
       templateRef:
         apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1
         kind: KubevirtMachineTemplate
-        name: k3s-kubevirt-control-plane
+        name: k3s-kubevirt-control-plane-v2
     healthCheck:
       checks: &checks
         nodeStartupTimeoutSeconds: 1800
@@ -40,7 +40,7 @@ spec:
         templateRef:
           apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1
           kind: KubevirtMachineTemplate
-          name: k3s-kubevirt-worker
+          name: k3s-kubevirt-worker-v2
       healthCheck:
         checks: *checks
         remediation:
@@ -53,18 +53,18 @@ spec:
       openAPIV3Schema:
         type: string
         default: ClusterIP
-  - name: nodeVMImageTemplate
-    required: true
-    schema:
-      openAPIV3Schema:
-        type: string
-        default: quay.io/containerdisks/ubuntu:24.04
   - name: controlPlaneDiskSize
     required: true
     schema:
       openAPIV3Schema:
         type: string
         default: 20Gi
+  - name: nodeVMImageTemplate
+    required: true
+    schema:
+      openAPIV3Schema:
+        type: string
+        default: quay.io/containerdisks/ubuntu:24.04
   - name: controlPlaneCores
     required: true
     schema:
@@ -154,11 +154,12 @@ spec:
               spec:
                 source:
                   registry:
-                    url: docker://{{ .nodeVMImageTemplate }}
+                    url: "docker://{{ .nodeVMImageTemplate }}"
                 storage:
+                  accessModes: [ReadWriteOnce] # The importer has no default for some provisioners, such as local-path.
                   resources:
                     requests:
-                      storage: {{ .controlPlaneDiskSize }}
+                      storage: {{ ternary .controlPlaneDiskSize (toJson .controlPlaneDiskSize) (regexMatch `^["']` .controlPlaneDiskSize) }}
       - op: add
         path: /spec/template/spec/virtualMachineTemplate/spec/template/spec/domain/cpu/cores
         valueFrom:
@@ -185,11 +186,12 @@ spec:
               spec:
                 source:
                   registry:
-                    url: docker://{{ .nodeVMImageTemplate }}
+                    url: "docker://{{ .nodeVMImageTemplate }}"
                 storage:
+                  accessModes: [ReadWriteOnce] # The importer has no default for some provisioners, such as local-path.
                   resources:
                     requests:
-                      storage: {{ .workerDiskSize }}
+                      storage: {{ ternary .workerDiskSize (toJson .workerDiskSize) (regexMatch `^["']` .workerDiskSize) }}
       - op: add
         path: /spec/template/spec/virtualMachineTemplate/spec/template/spec/domain/cpu/cores
         valueFrom:
@@ -296,7 +298,7 @@ spec:
 apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1
 kind: KubevirtMachineTemplate
 metadata:
-  name: k3s-kubevirt-control-plane
+  name: k3s-kubevirt-control-plane-v2
 spec:
   template:
     spec:
@@ -309,8 +311,9 @@ spec:
             spec:
               source:
                 registry:
-                  url: docker://quay.io/containerdisks/ubuntu:24.04
+                  url: "docker://quay.io/containerdisks/ubuntu:24.04"
               storage:
+                accessModes: [ReadWriteOnce] # The importer has no default for some provisioners, such as local-path.
                 resources:
                   requests:
                     storage: 20Gi
@@ -350,7 +353,7 @@ spec:
 apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1
 kind: KubevirtMachineTemplate
 metadata:
-  name: k3s-kubevirt-worker
+  name: k3s-kubevirt-worker-v2
 spec:
   template:
     spec:
@@ -363,8 +366,9 @@ spec:
             spec:
               source:
                 registry:
-                  url: docker://quay.io/containerdisks/ubuntu:24.04
+                  url: "docker://quay.io/containerdisks/ubuntu:24.04"
               storage:
+                accessModes: [ReadWriteOnce] # The importer has no default for some provisioners, such as local-path.
                 resources:
                   requests:
                     storage: 20Gi

@@ -162,7 +162,7 @@ spec:
                   - operator: Exists
                   containers:
                   - name: kube-vip
-                    image: {{ .kubeVipImage }}
+                    image: !!str {{ .kubeVipImage }}
                     args: [manager]
                     env:
                     - {name: cp_enable, value: "true"}
@@ -170,7 +170,7 @@ spec:
                     - {name: port, value: "6443"}
                     - {name: vip_arp, value: "true"}
                     - {name: vip_subnet, value: "32"}
-                    - {name: vip_interface, value: "{{ .vipNetworkInterface }}"} # Empty: the one of the default route.
+                    - {name: vip_interface, value: !!str "{{ .vipNetworkInterface }}"} # Empty: the one of the default route.
                     - {name: vip_leaderelection, value: "true"}
                     - {name: vip_leaseduration, value: "15"}
                     - {name: vip_renewdeadline, value: "10"}
@@ -326,7 +326,7 @@ spec:
   template:
     spec:
       controlPlaneEndpoint:
-        host: 192.0.2.10
+        host: "192.0.2.10"
         port: 6443
       cloudProviderEnabled: false
 ---

@@ -232,7 +232,7 @@ spec:
                   - operator: Exists
                   containers:
                   - name: kube-vip
-                    image: {{ .kubeVipImage }}
+                    image: !!str {{ .kubeVipImage }}
                     args: [manager]
                     env:
                     - {name: cp_enable, value: "true"}
@@ -240,7 +240,7 @@ spec:
                     - {name: port, value: "6443"}
                     - {name: vip_arp, value: "true"}
                     - {name: vip_subnet, value: "32"}
-                    - {name: vip_interface, value: "{{ .vipNetworkInterface }}"} # Empty: the one of the default route.
+                    - {name: vip_interface, value: !!str "{{ .vipNetworkInterface }}"} # Empty: the one of the default route.
                     - {name: vip_leaderelection, value: "true"}
                     - {name: vip_leaseduration, value: "15"}
                     - {name: vip_renewdeadline, value: "10"}
@@ -278,18 +278,19 @@ spec:
                 spec:
                   repo: https://nutanix.github.io/helm
                   chart: nutanix-cloud-provider
-                  version: 0.4.0
+                  version: 0.6.2
                   targetNamespace: kube-system
                   bootstrap: true # It is installed in spite of the taint.
                   valuesContent: |
-                    prismCentralEndPoint: {{ .endpoint }}
+                    prismCentralEndPoint: !!str {{ .endpoint }}
                     prismCentralPort: {{ .port }}
                     prismCentralInsecure: {{ .insecure }}
+                    ignoredNodeIPs: ["{{ .controlPlaneEndpointIP }}"] # The virtual IP moves between the servers.
                     createSecret: false
                     secretName: nutanix-creds
                     nodeSelector:
                       node-role.kubernetes.io/control-plane: "true"
-            - path: /etc/cloud-controller-manager/credentials
+            - path: "/etc/cloud-controller-manager/credentials"
               contentFrom:
                 secret:
                   name: {{ .builtin.cluster.name }}-cloud
@@ -320,7 +321,7 @@ spec:
         valueFrom:
           template: |
             - type: name
-              name: {{ .subnetName }}
+              name: {{ ternary .subnetName (toJson .subnetName) (regexMatch `^["']` .subnetName) }}
       - op: add
         path: /spec/template/spec/image/name
         valueFrom:
@@ -364,7 +365,7 @@ spec:
         valueFrom:
           template: |
             - type: name
-              name: {{ .subnetName }}
+              name: {{ ternary .subnetName (toJson .subnetName) (regexMatch `^["']` .subnetName) }}
       - op: add
         path: /spec/template/spec/image/name
         valueFrom:
@@ -461,7 +462,7 @@ spec:
   template:
     spec:
       controlPlaneEndpoint:
-        host: 192.0.2.10
+        host: "192.0.2.10"
         port: 6443
       prismCentral:
         address: prism.example.com

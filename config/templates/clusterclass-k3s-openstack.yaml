@@ -10,7 +10,7 @@ spec:
     templateRef:
       apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
       kind: OpenStackClusterTemplate
-      name: k3s-openstack
+      name: k3s-openstack-v2
   controlPlane:
     templateRef:
       apiVersion: controlplane.cluster.x-k8s.io/v1beta4
@@ -149,8 +149,26 @@ spec:
         path: /spec/template/spec/managedSubnets
         valueFrom:
           template: |
-            - cidr: {{ .nodeCIDR }}
+            - cidr: {{ ternary .nodeCIDR (toJson .nodeCIDR) (regexMatch `^["']` .nodeCIDR) }}
               dnsNameservers: ["{{ .dnsNameserver }}"]
+      - op: add
+        path: /spec/template/spec/managedSecurityGroups/controlPlaneNodesSecurityGroupRules
+        valueFrom:
+          template: |
+            - name: node-ports-tcp
+              direction: ingress
+              etherType: IPv4
+              protocol: tcp
+              portRangeMin: 30000
+              portRangeMax: 32767
+              remoteIPPrefix: {{ ternary .nodeCIDR (toJson .nodeCIDR) (regexMatch `^["']` .nodeCIDR) }}
+            - name: node-ports-udp
+              direction: ingress
+              etherType: IPv4
+              protocol: udp
+              portRangeMin: 30000
+              portRangeMax: 32767
+              remoteIPPrefix: {{ ternary .nodeCIDR (toJson .nodeCIDR) (regexMatch `^["']` .nodeCIDR) }}
   - name: servers
     definitions:
     - selector:
@@ -184,19 +202,19 @@ spec:
                   bootstrap: true # It is installed in spite of the taint.
                   valuesContent: |
                     cluster:
-                      name: {{ .builtin.cluster.name }}
+                      name: "{{ .builtin.cluster.name }}"
                     dnsPolicy: Default # The cluster's own DNS waits for the Nodes, which wait for this.
                     nodeSelector:
                       node-role.kubernetes.io/control-plane: "true"
                     secret:
                       create: false
                       name: cloud-config
-            - path: /etc/cloud-controller-manager/clouds.yaml
+            - path: "/etc/cloud-controller-manager/clouds.yaml"
               contentFrom:
                 secret:
                   name: {{ .builtin.cluster.name }}-cloud
                   key: clouds.yaml
-            - path: /etc/cloud-controller-manager/cloud.conf
+            - path: "/etc/cloud-controller-manager/cloud.conf"
               content: |
                 [Global]
                 use-clouds = true
@@ -320,7 +338,7 @@ spec:
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: OpenStackClusterTemplate
 metadata:
-  name: k3s-openstack
+  name: k3s-openstack-v2
 spec:
   template:
     spec:
@@ -344,6 +362,21 @@ spec:
           portRangeMin: 8472
           portRangeMax: 8472
           remoteManagedGroups: [controlplane, worker]
+        controlPlaneNodesSecurityGroupRules: # Octavia sends connections to the servers too. The provider opens these ports only on workers.
+        - name: node-ports-tcp
+          direction: ingress
+          etherType: IPv4
+          protocol: tcp
+          portRangeMin: 30000
+          portRangeMax: 32767
+          remoteIPPrefix: 10.6.0.0/24
+        - name: node-ports-udp
+          direction: ingress
+          etherType: IPv4
+          protocol: udp
+          portRangeMin: 30000
+          portRangeMax: 32767
+          remoteIPPrefix: 10.6.0.0/24
 ---
 apiVersion: controlplane.cluster.x-k8s.io/v1beta4
 kind: KThreesControlPlaneTemplate
@@ -358,6 +391,9 @@ spec:
           disableComponents: [servicelb, traefik] # The cloud provides load balancers. Traefik's would be left behind when the cluster is deleted.
         agentConfig:
           cloudProvider: external
+          # Without these, the cloud controller manager looks for a server with the host's name, to which some images add a domain.
+          nodeName: "{{ v1.local_hostname }}"
+          providerID: "openstack:///{{ v1.instance_id }}"
         postK3sCommands:
         # The cloud controller manager reads its credentials from a Secret.
         - >-
@@ -385,6 +421,9 @@ spec:
     spec:
       agentConfig:
         cloudProvider: external
+        # Without these, the cloud controller manager looks for a server with the host's name, to which some images add a domain.
+        nodeName: "{{ v1.local_hostname }}"
+        providerID: "openstack:///{{ v1.instance_id }}"
       files:
       # This rule blocks pods from reading the bootstrap data from the metadata service.
       - path: /etc/systemd/system/k3s-agent.service.d/metadata.conf

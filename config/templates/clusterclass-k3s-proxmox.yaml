@@ -11,7 +11,7 @@ spec:
     templateRef:
       apiVersion: infrastructure.cluster.x-k8s.io/v1alpha2
       kind: ProxmoxClusterTemplate
-      name: k3s-proxmox
+      name: k3s-proxmox-v2
   controlPlane:
     templateRef:
       apiVersion: controlplane.cluster.x-k8s.io/v1beta4
@@ -21,7 +21,7 @@ spec:
       templateRef:
         apiVersion: infrastructure.cluster.x-k8s.io/v1alpha2
         kind: ProxmoxMachineTemplate
-        name: k3s-proxmox-control-plane
+        name: k3s-proxmox-control-plane-v2
     healthCheck:
       checks: &checks
         nodeStartupTimeoutSeconds: 1800
@@ -40,7 +40,7 @@ spec:
         templateRef:
           apiVersion: infrastructure.cluster.x-k8s.io/v1alpha2
           kind: ProxmoxMachineTemplate
-          name: k3s-proxmox-worker
+          name: k3s-proxmox-worker-v2
       healthCheck:
         checks: *checks
         remediation:
@@ -53,6 +53,13 @@ spec:
       openAPIV3Schema:
         type: string
         example: 192.0.2.10
+  - name: allowedNodes
+    required: true
+    schema:
+      openAPIV3Schema:
+        type: array
+        items: {type: string}
+        default: []
   - name: nodeIPRange
     required: true
     schema:
@@ -197,6 +204,10 @@ spec:
         valueFrom:
           variable: controlPlaneEndpointIP
       - op: add
+        path: /spec/template/spec/allowedNodes
+        valueFrom:
+          variable: allowedNodes
+      - op: add
         path: /spec/template/spec/ipv4Config/addresses
         valueFrom:
           template: |
@@ -244,7 +255,7 @@ spec:
                   - operator: Exists
                   containers:
                   - name: kube-vip
-                    image: {{ .kubeVipImage }}
+                    image: !!str {{ .kubeVipImage }}
                     args: [manager]
                     env:
                     - {name: cp_enable, value: "true"}
@@ -252,7 +263,7 @@ spec:
                     - {name: port, value: "6443"}
                     - {name: vip_arp, value: "true"}
                     - {name: vip_subnet, value: "32"}
-                    - {name: vip_interface, value: "{{ .vipNetworkInterface }}"} # Empty: the one of the default route.
+                    - {name: vip_interface, value: !!str "{{ .vipNetworkInterface }}"} # Empty: the one of the default route.
                     - {name: vip_leaderelection, value: "true"}
                     - {name: vip_leaseduration, value: "15"}
                     - {name: vip_renewdeadline, value: "10"}
@@ -316,7 +327,7 @@ spec:
         valueFrom:
           template: |
             - name: net0
-              bridge: {{ .bridge }}
+              bridge: {{ ternary .bridge (toJson .bridge) (regexMatch `^["']` .bridge) }}
               model: virtio
               defaultIPv4: true
               defaultIPv6: true
@@ -358,7 +369,7 @@ spec:
         valueFrom:
           template: |
             - name: net0
-              bridge: {{ .bridge }}
+              bridge: {{ ternary .bridge (toJson .bridge) (regexMatch `^["']` .bridge) }}
               model: virtio
               defaultIPv4: true
               defaultIPv6: true
@@ -437,15 +448,16 @@ spec:
 apiVersion: infrastructure.cluster.x-k8s.io/v1alpha2
 kind: ProxmoxClusterTemplate
 metadata:
-  name: k3s-proxmox
+  name: k3s-proxmox-v2
 spec:
   template:
     spec:
       credentialsRef:
         name: example-cloud
       controlPlaneEndpoint:
-        host: 192.0.2.10
+        host: "192.0.2.10"
         port: 6443
+      allowedNodes: []
       ipv4Config:
         addresses: ["192.0.2.20-192.0.2.40"]
         prefix: 24
@@ -468,13 +480,16 @@ spec:
 apiVersion: infrastructure.cluster.x-k8s.io/v1alpha2
 kind: ProxmoxMachineTemplate
 metadata:
-  name: k3s-proxmox-control-plane
+  name: k3s-proxmox-control-plane-v2
 spec:
   template:
     spec:
       sourceNode: pve
       templateID: 100
       full: true
+      tags: [capk3s] # The provider starts a clone only after it has changed something in it.
+      checks:
+        skipCloudInitStatus: true # A mere warning from cloud-init would fail the Machine. The health check replaces one without a Node.
       numSockets: 1
       numCores: 2
       memoryMiB: 4096
@@ -503,13 +518,16 @@ spec:
 apiVersion: infrastructure.cluster.x-k8s.io/v1alpha2
 kind: ProxmoxMachineTemplate
 metadata:
-  name: k3s-proxmox-worker
+  name: k3s-proxmox-worker-v2
 spec:
   template:
     spec:
       sourceNode: pve
       templateID: 100
       full: true
+      tags: [capk3s] # The provider starts a clone only after it has changed something in it.
+      checks:
+        skipCloudInitStatus: true # A mere warning from cloud-init would fail the Machine. The health check replaces one without a Node.
       numSockets: 1
       numCores: 2
       memoryMiB: 4096

@@ -11,7 +11,7 @@ spec:
     templateRef:
       apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
       kind: VSphereClusterTemplate
-      name: k3s-vsphere
+      name: k3s-vsphere-v2
   controlPlane:
     templateRef:
       apiVersion: controlplane.cluster.x-k8s.io/v1beta4
@@ -251,7 +251,7 @@ spec:
                   - operator: Exists
                   containers:
                   - name: kube-vip
-                    image: {{ .kubeVipImage }}
+                    image: !!str {{ .kubeVipImage }}
                     args: [manager]
                     env:
                     - {name: cp_enable, value: "true"}
@@ -259,7 +259,7 @@ spec:
                     - {name: port, value: "6443"}
                     - {name: vip_arp, value: "true"}
                     - {name: vip_subnet, value: "32"}
-                    - {name: vip_interface, value: "{{ .vipNetworkInterface }}"} # Empty: the one of the default route.
+                    - {name: vip_interface, value: !!str "{{ .vipNetworkInterface }}"} # Empty: the one of the default route.
                     - {name: vip_leaderelection, value: "true"}
                     - {name: vip_leaseduration, value: "15"}
                     - {name: vip_renewdeadline, value: "10"}
@@ -318,18 +318,18 @@ spec:
                       secretName: vsphere-credentials
                       secretNamespace: kube-system
                     vcenter:
-                      {{ .server }}:
-                        server: {{ .server }}
+                      "{{ .server }}":
+                        server: "{{ .server }}"
                         datacenters: ["{{ .datacenter }}"]
                     nodes: # One of the servers has the endpoint's address, too, which isn't that of its Node.
                       excludeInternalNetworkSubnetCidr: {{ .controlPlaneEndpointIP }}/32
                       excludeExternalNetworkSubnetCidr: {{ .controlPlaneEndpointIP }}/32
-            - path: /etc/cloud-controller-manager/{{ .server }}.username
+            - path: "/etc/cloud-controller-manager/{{ .server }}.username"
               contentFrom:
                 secret:
                   name: {{ .builtin.cluster.name }}-cloud
                   key: username
-            - path: /etc/cloud-controller-manager/{{ .server }}.password
+            - path: "/etc/cloud-controller-manager/{{ .server }}.password"
               contentFrom:
                 secret:
                   name: {{ .builtin.cluster.name }}-cloud
@@ -390,7 +390,7 @@ spec:
         path: /spec/template/spec/network/devices
         valueFrom:
           template: |
-            - networkName: {{ .network }}
+            - networkName: {{ ternary .network (toJson .network) (regexMatch `^["']` .network) }}
               dhcp4: true
   - name: serverMachines-omit-empty-tlsThumbprint
     enabledIf: "{{ if not .tlsThumbprint }}true{{ end }}"
@@ -482,7 +482,7 @@ spec:
         path: /spec/template/spec/network/devices
         valueFrom:
           template: |
-            - networkName: {{ .network }}
+            - networkName: {{ ternary .network (toJson .network) (regexMatch `^["']` .network) }}
               dhcp4: true
   - name: workerMachines-omit-empty-tlsThumbprint
     enabledIf: "{{ if not .tlsThumbprint }}true{{ end }}"
@@ -595,17 +595,18 @@ spec:
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 kind: VSphereClusterTemplate
 metadata:
-  name: k3s-vsphere
+  name: k3s-vsphere-v2
 spec:
   template:
     spec:
-      server: vcenter.example.com
+      server: "vcenter.example.com"
       thumbprint: AA:BB:CC:DD:EE:FF:00:11:22:33:44:55:66:77:88:99:AA:BB:CC:DD
       identityRef:
         kind: Secret
         name: example-cloud
+      disableClusterModule: true # With the feature gate NodeAntiAffinity, the provider would require a KubeadmControlPlane.
       controlPlaneEndpoint:
-        host: 192.0.2.10
+        host: "192.0.2.10"
         port: 6443
 ---
 apiVersion: controlplane.cluster.x-k8s.io/v1beta4
@@ -632,9 +633,9 @@ metadata:
 spec:
   template:
     spec:
-      server: vcenter.example.com
+      server: "vcenter.example.com"
       thumbprint: AA:BB:CC:DD:EE:FF:00:11:22:33:44:55:66:77:88:99:AA:BB:CC:DD
-      datacenter: dc
+      datacenter: "dc"
       datastore: store
       template: ubuntu
       cloneMode: linkedClone # A linkedClone ignores diskGiB.
@@ -663,9 +664,9 @@ metadata:
 spec:
   template:
     spec:
-      server: vcenter.example.com
+      server: "vcenter.example.com"
       thumbprint: AA:BB:CC:DD:EE:FF:00:11:22:33:44:55:66:77:88:99:AA:BB:CC:DD
-      datacenter: dc
+      datacenter: "dc"
       datastore: store
       template: ubuntu
       cloneMode: linkedClone # A linkedClone ignores diskGiB.

@@ -1,10 +1,8 @@
 package main
 
 import (
-	"bytes"
-	"errors"
 	"fmt"
-	"io"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -87,7 +85,7 @@ func (p *provider) classTemplates(objects map[string]*yaml.Node) []classTemplate
 	}
 	annotations := find(at(objects[p.Cluster.Kind+" ${CLUSTER_NAME}"], "metadata"), "annotations")
 	templates := []classTemplate{
-		{"infrastructure", "infrastructureCluster: true", p.APIVersion, p.Cluster.Kind + "Template", name, annotations, infrastructure},
+		{"infrastructure", "infrastructureCluster: true", p.APIVersion, p.Cluster.Kind + "Template", p.ClusterTemplateName(), annotations, infrastructure},
 	}
 
 	kind, control := p.ControlPlaneKind()+"Template", specOf(p.ControlPlaneKind(), "-control-plane")
@@ -106,7 +104,7 @@ func (p *provider) classTemplates(objects map[string]*yaml.Node) []classTemplate
 		machines := specOf(p.Machine.Kind, "-control-plane", "template", "spec")
 		templates = append(templates,
 			classTemplate{"servers", servers, controlPlane, kind, name, nil, config},
-			classTemplate{"serverMachines", servers, p.APIVersion, p.Machine.Kind, name + "-control-plane", nil, machines})
+			classTemplate{"serverMachines", servers, p.APIVersion, p.Machine.Kind, p.MachineTemplateName("control-plane"), nil, machines})
 	}
 
 	worker := specOf("KThreesConfigTemplate", "-md-0", "template", "spec")
@@ -114,25 +112,34 @@ func (p *provider) classTemplates(objects map[string]*yaml.Node) []classTemplate
 	machines := specOf(p.Machine.Kind, "-md-0", "template", "spec")
 	return append(templates,
 		classTemplate{"workers", workers, bootstrap, "KThreesConfigTemplate", name + "-worker", nil, worker},
-		classTemplate{"workerMachines", workers, p.APIVersion, p.Machine.Kind, name + "-worker", nil, machines})
+		classTemplate{"workerMachines", workers, p.APIVersion, p.Machine.Kind, p.MachineTemplateName("worker"), nil, machines})
+}
+
+// ClusterTemplateName returns the name of the class' template of the infrastructure cluster.
+func (p *provider) ClusterTemplateName() string {
+	return revised("k3s-"+p.Name, p.Class.Revisions.Cluster)
+}
+
+// MachineTemplateName returns the name of the class' machine template for a role.
+func (p *provider) MachineTemplateName(role string) string {
+	return revised("k3s-"+p.Name+"-"+role, p.Class.Revisions.Machines)
+}
+
+func revised(name string, revision int) string {
+	if revision == 0 {
+		return name
+	}
+	return fmt.Sprintf("%s-v%d", name, revision)
 }
 
 // decode returns the objects of a manifest by kind and name.
 func decode(manifest []byte) (map[string]*yaml.Node, error) {
+	documents, err := decodeAll(manifest)
 	objects := map[string]*yaml.Node{}
-	decoder := yaml.NewDecoder(bytes.NewReader(manifest))
-	for {
-		document := yaml.Node{}
-		err := decoder.Decode(&document)
-		if errors.Is(err, io.EOF) {
-			return objects, nil
-		}
-		if err != nil {
-			return nil, err
-		}
-		root := document.Content[0]
+	for _, root := range documents {
 		objects[find(root, "kind").Value+" "+find(find(root, "metadata"), "name").Value] = root
 	}
+	return objects, err
 }
 
 // patchValues replaces the clusterctl variables in part of a template with their defaults or examples, so that the template is valid by
@@ -176,6 +183,9 @@ var azureSecretName = strings.NewReplacer(
 	"${CLUSTER_NAME}-control-plane-azure-json", "{{ .builtin.controlPlane.machineTemplate.infrastructureRef.name }}-azure-json",
 )
 
+// wholeValue matches a clusterctl variable that is the value of a field, without quotes.
+var wholeValue = regexp.MustCompile(`(?m): ` + expression.String() + `$`)
+
 func (c *class) patchedValue(value *yaml.Node, path string) patchedValue {
 	if expression.FindString(value.Value) == value.Value && value.Kind == yaml.ScalarNode {
 		return patchedValue{Path: path, Variable: c.reference(value.Value)}
@@ -184,7 +194,17 @@ func (c *class) patchedValue(value *yaml.Node, path string) patchedValue {
 	bare.LineComment = ""
 	// Escape existing {{ }} expressions: the machine evaluates them, not the topology controller.
 	template := strings.ReplaceAll(string(encode(&bare)), "{{", `{{ "{{" }}`)
-	template = expression.ReplaceAllStringFunc(azureSecretName.Replace(template), func(found string) string {
+	template = azureSecretName.Replace(template)
+	// The files have YAML in their content, in which the templates quote the variables themselves.
+	if !strings.HasSuffix(path, "/files") {
+		template = wholeValue.ReplaceAllStringFunc(template, func(found string) string {
+			if found = strings.TrimPrefix(found, ": "); c.isText(found) {
+				found = textInPatch(c.reference(found))
+			}
+			return ": " + found
+		})
+	}
+	template = expression.ReplaceAllStringFunc(template, func(found string) string {
 		value := "{{ ." + c.reference(found) + " }}"
 		if strings.HasSuffix(found, `:=""}`) {
 			return `"` + value + `"`

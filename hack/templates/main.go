@@ -44,6 +44,9 @@ func (p *provider) writeTo(directory string) error {
 		return err
 	}
 	for name, content := range files {
+		if content, err = p.keepText(content); err != nil {
+			return fmt.Errorf("reading %s: %w", name, err)
+		}
 		if err := os.WriteFile(filepath.Join(directory, name), content, 0o600); err != nil {
 			return err
 		}

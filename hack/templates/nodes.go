@@ -2,6 +2,8 @@ package main
 
 import (
 	"bytes"
+	"errors"
+	"io"
 	"slices"
 
 	"go.yaml.in/yaml/v3"
@@ -17,6 +19,20 @@ func encode(node *yaml.Node) []byte {
 		panic(err) // The node was decoded from YAML, so encoding cannot fail.
 	}
 	return out.Bytes()
+}
+
+// decodeAll returns the root of each document in a manifest.
+func decodeAll(manifest []byte) (roots []*yaml.Node, err error) {
+	decoder := yaml.NewDecoder(bytes.NewReader(manifest))
+	for {
+		document := yaml.Node{}
+		if err := decoder.Decode(&document); errors.Is(err, io.EOF) {
+			return roots, nil
+		} else if err != nil {
+			return nil, err
+		}
+		roots = append(roots, document.Content[0])
+	}
 }
 
 // find returns the value of a key, or nil.

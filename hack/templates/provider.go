@@ -52,6 +52,8 @@ type provider struct {
 	// VirtualIP is true if the servers must announce the endpoint's address themselves, with kube-vip.
 	VirtualIP       bool             `yaml:"virtualIP"`
 	CloudController *cloudController `yaml:"cloudController"`
+	// QuotedRanges is true if the provider's guide sets POD_CIDR and SERVICE_CIDR with quotes of their own.
+	QuotedRanges bool `yaml:"quotedRanges"`
 	// ExistingHosts is true if the machines are a fixed set of hosts. The flavor then needs no spare host, and has no health checks.
 	ExistingHosts bool `yaml:"existingHosts"`
 	// InPlace is true if the flavor updates its hosts in place, and protects their local volumes. Other existing hosts get no class.
@@ -66,6 +68,12 @@ type provider struct {
 	Class struct {
 		Variables yaml.Node `yaml:"variables"`
 		Patches   yaml.Node `yaml:"patches"`
+		// Revisions are added to the names of the infrastructure templates. Providers refuse changes of those, so raise a number
+		// whenever a template differs from that of the last release.
+		Revisions struct {
+			Cluster  int `yaml:"cluster"`
+			Machines int `yaml:"machines"`
+		} `yaml:"revisions"`
 		// OmitEmpty names optional fields whose CRD rejects an empty string. The class removes such a field if its variable is empty.
 		OmitEmpty []string `yaml:"omitEmpty"`
 		// Defaults replace the defaults of clusterctl variables in the class, as YAML. They keep the values of a released class,

@@ -38,30 +38,35 @@ func (c *class) variable(found string) *variable {
 	if i := slices.IndexFunc(c.Variables, func(v *variable) bool { return v.Name == name }); i >= 0 {
 		return c.Variables[i]
 	}
-	added := &variable{Name: name, Expression: found, Default: cmp.Or(c.Class.Defaults[parts[1]], parts[2])}
-	value := yaml.Node{}
-	if added.Default != "" {
-		_ = yaml.Unmarshal([]byte(added.Default), &value) // Every default is a valid YAML scalar.
-		value = *value.Content[0]
-	} else {
+	added := &variable{Name: name, Expression: found, Type: c.typeOf(parts[1], parts[2]), Default: cmp.Or(c.Class.Defaults[parts[1]], parts[2])}
+	if added.Default == "" {
 		example, ok := c.Examples[parts[1]]
 		if !ok {
 			panic(fmt.Sprintf("%s needs an example of %s", c.provider.Name, parts[1]))
 		}
-		value, added.Example = example, strings.TrimSpace(string(encode(&example)))
-	}
-	added.Type = "string"
-	for name, tag := range tags {
-		if value.Tag == tag {
-			added.Type = name
-		}
+		added.Example = strings.TrimSpace(string(encode(&example)))
 	}
 	c.Variables = append(c.Variables, added)
 	return added
 }
 
+// typeOf returns the OpenAPI type of a clusterctl variable, which is that of its default or its example. The items of an array are strings.
+func (p *provider) typeOf(name, defaultValue string) string {
+	value := p.Examples[name]
+	if defaultValue != "" {
+		_ = yaml.Unmarshal([]byte(defaultValue), &value) // Every default is valid YAML.
+		value = *value.Content[0]
+	}
+	for openAPIType, tag := range tags {
+		if value.Tag == tag {
+			return openAPIType
+		}
+	}
+	return "string"
+}
+
 // tags maps OpenAPI types to YAML tags.
-var tags = map[string]string{"integer": "!!int", "boolean": "!!bool", "string": "!!str"}
+var tags = map[string]string{"integer": "!!int", "boolean": "!!bool", "string": "!!str", "array": "!!seq"}
 
 // initialisms maps words to their capitalization in Kubernetes API fields.
 var initialisms = map[string]string{
@@ -95,6 +100,9 @@ func (c *class) fillIn(node *yaml.Node) {
 	}
 	if expression.FindString(node.Value) == node.Value && node.Value != "" && node.Value != "${CLUSTER_NAME}" {
 		node.Tag = tags[c.variable(node.Value).Type]
+	}
+	if node.Tag == tags["array"] && node.Kind == yaml.ScalarNode {
+		*node = yaml.Node{Kind: yaml.SequenceNode, Style: yaml.FlowStyle}
 	}
 	node.Value = expression.ReplaceAllStringFunc(node.Value, func(found string) string {
 		if found == "${CLUSTER_NAME}" {

@@ -57,7 +57,6 @@ func TestTemplates_CloudControllersGetTheirCredentials(t *testing.T) {
 		secret string
 		data   map[string]string
 	}{
-		"hetzner":   {"hcloud", map[string]string{"token": "from hcloud"}},
 		"nutanix":   {"nutanix-creds", map[string]string{"credentials": "from credentials"}},
 		"openstack": {"cloud-config", map[string]string{"clouds.yaml": "from clouds.yaml", "cloud.conf": cloudConf}},
 		"vsphere":   {"vsphere-credentials", map[string]string{"vcenter.example.com.username": "from username", "vcenter.example.com.password": "from password"}},

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"text/template"
@@ -136,7 +137,12 @@ func requireSameAsPlain(t *testing.T, name string, cluster *clusterv1.Cluster, c
 		if name == "azure" && c.kind == "AzureClusterTemplate" {
 			continue // It has fewer fields than an AzureCluster.
 		}
-		made := one(t, templates, c.apiVersion, c.kind, "k3s-"+name+c.name).DeepCopy()
+		// The name can end in a revision.
+		i := slices.IndexFunc(templates, func(template *unstructured.Unstructured) bool {
+			return template.GetAPIVersion() == c.apiVersion && template.GetKind() == c.kind && strings.HasPrefix(template.GetName(), "k3s-"+name+c.name)
+		})
+		require.GreaterOrEqual(t, i, 0, c.kind)
+		made := templates[i].DeepCopy()
 		patch(t, cluster, class, made, runtimehooksv1.HolderReference{Kind: c.holder, FieldPath: c.path}, c.builtin)
 		want, _, err := unstructured.NestedMap(c.plain.Object, "spec")
 		require.NoError(t, err)

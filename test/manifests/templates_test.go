@@ -2,6 +2,7 @@ package manifests
 
 import (
 	"context"
+	"encoding/base64"
 	"fmt"
 	"maps"
 	"os"
@@ -13,6 +14,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"golang.org/x/crypto/ssh"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
@@ -67,6 +69,7 @@ var flavours = map[string]flavour{
 	"existing-hosts": {infrastructure: "v1alpha1", cluster: "KThreesSSHCluster", machine: "KThreesSSHMachineTemplate", endpoint: true, existingHosts: true},
 	"gcp": {
 		infrastructure: "v1beta1", cluster: "GCPCluster", machine: "GCPMachineTemplate",
+		nodeName:    "{{ v1.local_hostname }}",
 		providerID:  "gce://project/{{ v1.availability_zone }}/{{ v1.local_hostname }}",
 		serverFiles: metadataRule("k3s"), workerFiles: metadataRule("k3s-agent"),
 	},
@@ -85,6 +88,7 @@ var flavours = map[string]flavour{
 	},
 	"openstack": {
 		infrastructure: "v1beta1", cluster: "OpenStackCluster", machine: "OpenStackMachineTemplate", cloudProvider: external,
+		nodeName: "{{ v1.local_hostname }}", providerID: "openstack:///{{ v1.instance_id }}",
 		chart: "openstack-cloud-controller-manager", serverFiles: metadataRule("k3s"), workerFiles: metadataRule("k3s-agent"),
 	},
 	"proxmox": {
@@ -207,6 +211,29 @@ func TestTemplates_VSphereMakesFullClones(t *testing.T) {
 	for _, name := range []string{"example-control-plane", "example-md-0"} {
 		assert.Contains(t, toJSON(t, one(t, objs, "infrastructure.cluster.x-k8s.io/v1beta2", "VSphereMachineTemplate", name)), `"cloneMode":"fullClone"`)
 	}
+}
+
+// Each of these settings avoids a fault of the provider on first use. hack/templates/providers has the reasons.
+func TestTemplates_HaveTheSettingsThatTheirProvidersNeed(t *testing.T) {
+	t.Parallel()
+	for name, settings := range map[string][]string{
+		"proxmox":   {`"tags":["capk3s"]`, `"skipCloudInitStatus":true`, `"allowedNodes":[]`},
+		"vsphere":   {`"disableClusterModule":true`},
+		"kubevirt":  {`"accessModes":["ReadWriteOnce"]`},
+		"nutanix":   {`ignoredNodeIPs: [\"192.0.2.10\"]`},
+		"openstack": {`"controlPlaneNodesSecurityGroupRules"`},
+	} {
+		rendered := toJSON(t, readTemplate(t, "cluster-template-"+name+".yaml").render(nil))
+		for _, setting := range settings {
+			assert.Contains(t, rendered, setting, name)
+		}
+	}
+	assert.NotContains(t, toJSON(t, readTemplate(t, "cluster-template-hetzner.yaml").render(nil)), "contentFrom", "the API token is in no user data")
+
+	key, err := base64.StdEncoding.DecodeString(templateVariables["AZURE_SSH_PUBLIC_KEY_B64"])
+	require.NoError(t, err)
+	_, _, _, _, err = ssh.ParseAuthorizedKey(key) //nolint:dogsled // Only the syntax matters.
+	assert.NoError(t, err, "the provider parses the example in the class' templates")
 }
 
 // generate renders a template with clusterctl, as a user would.

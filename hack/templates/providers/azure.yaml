@@ -5,7 +5,7 @@ cluster:
   spec:
     subscriptionID: ${AZURE_SUBSCRIPTION_ID}
     location: ${AZURE_LOCATION}
-    resourceGroup: ${CLUSTER_NAME}
+    resourceGroup: "${CLUSTER_NAME}"
     identityRef:
       apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
       kind: AzureClusterIdentity
@@ -32,6 +32,8 @@ cluster:
         role: control-plane
       - name: node
         role: node
+        natGateway:
+          name: node-natgateway # Without a name, each update of the topology would try to clear the generated one.
 machine:
   kind: AzureMachineTemplate
   spec:
@@ -66,7 +68,7 @@ cloudController:
   version: 1.36.0
   values: |
     infra:
-      clusterName: ${CLUSTER_NAME}
+      clusterName: "${CLUSTER_NAME}"
     # Without imageTag, this chart has no image for Kubernetes 1.37 and later.
     cloudNodeManager:
       imageTag: v1.36.0
@@ -76,7 +78,10 @@ cloudController:
       configureCloudRoutes: "false"
       nodeSelector:
         node-role.kubernetes.io/control-plane: "true"
+class:
+  revisions: {cluster: 2, machines: 2}
 examples:
   AZURE_SUBSCRIPTION_ID: 00000000-0000-0000-0000-000000000000
   AZURE_LOCATION: westeurope
-  AZURE_SSH_PUBLIC_KEY_B64: c3NoLWVkMjU1MTkgQUFBQQ==
+  # The provider parses the key of each template. The private key of this example was discarded.
+  AZURE_SSH_PUBLIC_KEY_B64: c3NoLWVkMjU1MTkgQUFBQUMzTnphQzFsWkRJMU5URTVBQUFBSUJuNTJJZjFsTy9KRzZRYmE4UVYyeW9BcXUrSkJRdzhnSGdYZ0FFREZwcW4=

@@ -59,13 +59,13 @@ hosted:
       cluster.x-k8s.io/managed-by: capk3s # The docker provider then creates no load balancer.
     spec:
       controlPlaneEndpoint: # The docker provider would default the port to 6443.
-        host: ${MANAGEMENT_NODE_IP}
+        host: "${MANAGEMENT_NODE_IP}"
         port: ${CONTROL_PLANE_NODE_PORT:=30443}
       backend:
         docker: {}
   controlPlane:
     controlPlaneEndpoint:
-      host: ${MANAGEMENT_NODE_IP}
+      host: "${MANAGEMENT_NODE_IP}"
       port: ${CONTROL_PLANE_NODE_PORT:=30443}
     service:
       type: NodePort

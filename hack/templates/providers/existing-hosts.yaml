@@ -6,7 +6,7 @@ cluster:
   kind: KThreesSSHCluster
   template:
     controlPlaneEndpoint:
-      host: ${CONTROL_PLANE_ENDPOINT_IP}
+      host: "${CONTROL_PLANE_ENDPOINT_IP}"
       port: 6443
 machine:
   kind: KThreesSSHMachineTemplate

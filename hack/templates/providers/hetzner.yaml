@@ -1,4 +1,6 @@
-about: Hetzner Cloud, behind a load balancer. The Secret <cluster>-cloud must contain the API token in the key hcloud.
+about: |
+  Hetzner Cloud, behind a load balancer. The Secret <cluster>-cloud must contain the API token in the key hcloud.
+  Needs CAPH v1.1 or later.
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 cluster:
   kind: HetznerCluster
@@ -9,7 +11,7 @@ cluster:
         hcloudToken: hcloud
     controlPlaneRegions: ["${HCLOUD_REGION:=fsn1}"]
     controlPlaneLoadBalancer:
-      region: ${HCLOUD_REGION:=fsn1}
+      region: "${HCLOUD_REGION:=fsn1}"
       type: lb11
       port: 6443
     sshKeys:
@@ -28,7 +30,7 @@ machine:
     placementGroupName: control-plane
   worker:
     placementGroupName: null # A placement group is limited to ten machines.
-failureDomain: ${HCLOUD_REGION:=fsn1}
+failureDomain: '"${HCLOUD_REGION:=fsn1}"'
 metadataService: true
 serverConfig:
   disableComponents: [servicelb, traefik] # The cloud provides load balancers, but needs a location that Traefik's Service does not set.
@@ -38,14 +40,10 @@ agentConfig:
 cloudController:
   repo: https://charts.hetzner.cloud
   chart: hcloud-cloud-controller-manager
-  version: 1.30.1 # Older versions fail since July 2026, when Hetzner removed a field from its API.
+  version: 1.35.0 # It reads the token from the Secret hcloud, which the provider creates in the workload cluster.
   values: |
     nodeSelector:
       node-role.kubernetes.io/control-plane: "true"
-  secret:
-    name: hcloud
-    files:
-    - {name: token, key: hcloud}
 hosted:
   about: |
     Workers in Hetzner Cloud, and a server in a Pod of the management cluster, behind a Service of type LoadBalancer. Point the
@@ -114,7 +112,7 @@ hosted:
           - {key: node.cluster.x-k8s.io/uninitialized, operator: Exists} # Cluster API removes it once the Node has a provider ID.
           containers:
           - name: manager
-            image: docker.io/hetznercloud/hcloud-cloud-controller-manager:v1.30.1
+            image: docker.io/hetznercloud/hcloud-cloud-controller-manager:v1.35.0
             args: [--cloud-provider=hcloud, --allow-untagged-cloud, --leader-elect=false, --webhook-secure-port=0]
             env:
             - name: HCLOUD_TOKEN

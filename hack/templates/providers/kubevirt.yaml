@@ -20,8 +20,9 @@ machine:
           spec:
             source:
               registry:
-                url: docker://${NODE_VM_IMAGE_TEMPLATE:=quay.io/containerdisks/ubuntu:24.04}
+                url: "docker://${NODE_VM_IMAGE_TEMPLATE:=quay.io/containerdisks/ubuntu:24.04}"
             storage:
+              accessModes: [ReadWriteOnce] # The importer has no default for some provisioners, such as local-path.
               resources:
                 requests:
                   storage: ${KUBEVIRT_CONTROL_PLANE_DISK_SIZE:=20Gi}
@@ -48,3 +49,5 @@ machine:
             - name: root
               dataVolume:
                 name: root
+class:
+  revisions: {machines: 2}

@@ -7,7 +7,7 @@ cluster:
   kind: Metal3Cluster
   spec:
     controlPlaneEndpoint:
-      host: ${CONTROL_PLANE_ENDPOINT_IP}
+      host: "${CONTROL_PLANE_ENDPOINT_IP}"
       port: 6443
     cloudProviderEnabled: false
 machine:
@@ -19,6 +19,7 @@ machine:
       checksumType: ${IMAGE_CHECKSUM_TYPE:=sha256}
       diskFormat: ${IMAGE_FORMAT:=qcow2}
 virtualIP: true
+quotedRanges: true
 # The timeouts are long, because cleaning, imaging and rebooting a host is slow, and a replacement would take as long.
 healthCheck: {startup: 0, notReady: 1800}
 agentConfig:

@@ -6,7 +6,7 @@ cluster:
   kind: NutanixCluster
   spec:
     controlPlaneEndpoint:
-      host: ${CONTROL_PLANE_ENDPOINT_IP}
+      host: "${CONTROL_PLANE_ENDPOINT_IP}"
       port: 6443
     prismCentral:
       address: ${NUTANIX_ENDPOINT}
@@ -39,11 +39,12 @@ agentConfig:
 cloudController:
   repo: https://nutanix.github.io/helm
   chart: nutanix-cloud-provider
-  version: 0.4.0
+  version: 0.6.2
   values: |
-    prismCentralEndPoint: ${NUTANIX_ENDPOINT}
+    prismCentralEndPoint: !!str ${NUTANIX_ENDPOINT}
     prismCentralPort: ${NUTANIX_PORT:=9440}
     prismCentralInsecure: ${NUTANIX_INSECURE:=false}
+    ignoredNodeIPs: ["${CONTROL_PLANE_ENDPOINT_IP}"] # The virtual IP moves between the servers.
     createSecret: false
     secretName: nutanix-creds
     nodeSelector:

@@ -24,6 +24,21 @@ cluster:
         portRangeMin: 8472
         portRangeMax: 8472
         remoteManagedGroups: [controlplane, worker]
+      controlPlaneNodesSecurityGroupRules: # Octavia sends connections to the servers too. The provider opens these ports only on workers.
+      - name: node-ports-tcp
+        direction: ingress
+        etherType: IPv4
+        protocol: tcp
+        portRangeMin: 30000
+        portRangeMax: 32767
+        remoteIPPrefix: ${OPENSTACK_NODE_CIDR:=10.6.0.0/24}
+      - name: node-ports-udp
+        direction: ingress
+        etherType: IPv4
+        protocol: udp
+        portRangeMin: 30000
+        portRangeMax: 32767
+        remoteIPPrefix: ${OPENSTACK_NODE_CIDR:=10.6.0.0/24}
 machine:
   kind: OpenStackMachineTemplate
   spec:
@@ -38,13 +53,16 @@ serverConfig:
   disableComponents: [servicelb, traefik] # The cloud provides load balancers. Traefik's would be left behind when the cluster is deleted.
 agentConfig:
   cloudProvider: external
+  # Without these, the cloud controller manager looks for a server with the host's name, to which some images add a domain.
+  nodeName: "{{ v1.local_hostname }}"
+  providerID: "openstack:///{{ v1.instance_id }}"
 cloudController:
   repo: https://kubernetes.github.io/cloud-provider-openstack
   chart: openstack-cloud-controller-manager
   version: 2.36.0
   values: |
     cluster:
-      name: ${CLUSTER_NAME}
+      name: "${CLUSTER_NAME}"
     dnsPolicy: Default # The cluster's own DNS waits for the Nodes, which wait for this.
     nodeSelector:
       node-role.kubernetes.io/control-plane: "true"
@@ -64,6 +82,8 @@ cloudController:
         cloud = ${OPENSTACK_CLOUD}
         [LoadBalancer]
         floating-network-id = ${OPENSTACK_EXTERNAL_NETWORK_ID}
+class:
+  revisions: {cluster: 2}
 examples:
   OPENSTACK_CLOUD: cloud
   OPENSTACK_EXTERNAL_NETWORK_ID: 00000000-0000-0000-0000-000000000000

@@ -8,8 +8,9 @@ cluster:
     credentialsRef:
       name: ${CLUSTER_NAME}-cloud
     controlPlaneEndpoint:
-      host: ${CONTROL_PLANE_ENDPOINT_IP}
+      host: "${CONTROL_PLANE_ENDPOINT_IP}"
       port: 6443
+    allowedNodes: ${ALLOWED_NODES:=[]} # A list such as [pve1,pve2]. If it is empty, all machines run on the source node.
     ipv4Config:
       addresses: ["${NODE_IP_RANGE}"]
       prefix: ${IP_PREFIX:=24}
@@ -21,6 +22,9 @@ machine:
     sourceNode: ${PROXMOX_SOURCENODE}
     templateID: ${TEMPLATE_VMID}
     full: true
+    tags: [capk3s] # The provider starts a clone only after it has changed something in it.
+    checks:
+      skipCloudInitStatus: true # A mere warning from cloud-init would fail the Machine. The health check replaces one without a Node.
     numSockets: 1
     numCores: ${PROXMOX_CONTROL_PLANE_CORES:=2}
     memoryMiB: ${PROXMOX_CONTROL_PLANE_MEMORY_MIB:=4096}
@@ -38,6 +42,8 @@ machine:
 virtualIP: true
 agentConfig:
   providerID: "proxmox://{{ ds.meta_data.instance_id }}"
+class:
+  revisions: {cluster: 2, machines: 2}
 examples:
   CONTROL_PLANE_ENDPOINT_IP: 192.0.2.10
   NODE_IP_RANGE: 192.0.2.20-192.0.2.40

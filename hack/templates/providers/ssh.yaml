@@ -7,7 +7,7 @@ cluster:
   kind: RemoteCluster
   spec:
     controlPlaneEndpoint:
-      host: ${CONTROL_PLANE_ENDPOINT_IP}
+      host: "${CONTROL_PLANE_ENDPOINT_IP}"
       port: 6443
 machine:
   kind: RemoteMachineTemplate

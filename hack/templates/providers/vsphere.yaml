@@ -5,20 +5,21 @@ apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 cluster:
   kind: VSphereCluster
   spec:
-    server: ${VSPHERE_SERVER}
+    server: "${VSPHERE_SERVER}"
     thumbprint: ${VSPHERE_TLS_THUMBPRINT}
     identityRef:
       kind: Secret
       name: ${CLUSTER_NAME}-cloud
+    disableClusterModule: true # With the feature gate NodeAntiAffinity, the provider would require a KubeadmControlPlane.
     controlPlaneEndpoint:
-      host: ${CONTROL_PLANE_ENDPOINT_IP}
+      host: "${CONTROL_PLANE_ENDPOINT_IP}"
       port: 6443
 machine:
   kind: VSphereMachineTemplate
   spec:
-    server: ${VSPHERE_SERVER}
+    server: "${VSPHERE_SERVER}"
     thumbprint: ${VSPHERE_TLS_THUMBPRINT}
-    datacenter: ${VSPHERE_DATACENTER}
+    datacenter: "${VSPHERE_DATACENTER}"
     datastore: ${VSPHERE_DATASTORE}
     folder: ${VSPHERE_FOLDER:=./vm} # The defaults of folder and resourcePool match the provider's own.
     resourcePool: ${VSPHERE_RESOURCE_POOL:="*/Resources"}
@@ -56,8 +57,8 @@ cloudController:
           secretName: vsphere-credentials
           secretNamespace: kube-system
         vcenter:
-          ${VSPHERE_SERVER}:
-            server: ${VSPHERE_SERVER}
+          "${VSPHERE_SERVER}":
+            server: "${VSPHERE_SERVER}"
             datacenters: ["${VSPHERE_DATACENTER}"]
         nodes: # One of the servers has the endpoint's address, too, which isn't that of its Node.
           excludeInternalNetworkSubnetCidr: ${CONTROL_PLANE_ENDPOINT_IP}/32
@@ -68,6 +69,7 @@ cloudController:
     - {name: "${VSPHERE_SERVER}.username", key: username}
     - {name: "${VSPHERE_SERVER}.password", key: password}
 class:
+  revisions: {cluster: 2}
   omitEmpty: [thumbprint, folder, resourcePool]
   defaults:
     VSPHERE_CLONE_MODE: linkedClone

@@ -44,9 +44,7 @@ func (r *run) renderFlavor() (*manifest.Set, error) {
 	if err != nil {
 		return nil, err
 	}
-	// The quotes keep a name such as 123 or yes a string.
-	template := bytes.ReplaceAll(config.ExistingHosts, []byte(": ${CLUSTER_NAME}\n"), []byte(": \"${CLUSTER_NAME}\"\n"))
-	template = bytes.Replace(template, []byte("\n    port: 6443\n"), fmt.Appendf(nil, "\n    port: %d\n", endpoint.Port), 1)
+	template := bytes.Replace(config.ExistingHosts, []byte("\n    port: 6443\n"), fmt.Appendf(nil, "\n    port: %d\n", endpoint.Port), 1)
 	return render(template, map[string]string{
 		"CLUSTER_NAME": r.name, endpointVariable: endpoint.Host, versionVariable: version, virtualIPVariable: strconv.FormatBool(virtualIP),
 		"CONTROL_PLANE_MACHINE_COUNT": "1", "WORKER_MACHINE_COUNT": "0",
