@@ -84,6 +84,7 @@ jobs:
     - run: sudo make deps
     - run: make simulation MODEL_FIRST_SEED=random MODEL_RUNS=20000
     - run: make property SPECS=200
+    - run: sudo make test-cloud-init PATH="$PATH"
 
   cluster-api-specs:
     runs-on: ubuntu-24.04
@@ -145,7 +146,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        group: [quick-start, class, rotations, failures|held, in-place, own-host|cloud-init, datastore, takeover|hosted|hosted-three, readme|settings|keys,
+        group: [quick-start, class, rotations, failures|held, in-place, own-host|cloud-init, external-ip, datastore, takeover|hosted|hosted-three, readme|settings|keys,
           ssh-one|ssh, ssh-recovery, virtual-ip, nat, site-one, site-three, site-repair, first-cluster, up-one, up-three, up-runbooks, up-dead-host, up-previous, up-stall,
           up-networks, up-cni, up-offline, vm, faults]
     env: {INPUTS: /var/tmp/inputs}

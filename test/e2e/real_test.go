@@ -33,6 +33,8 @@ func TestReal(t *testing.T) {
 	t.Run("hosted", s.testHosted)
 	t.Run("hosted-three", s.testThreeHostedServers)
 	t.Run("cloud-init", s.testCloudInit)
+	t.Run("vsphere", s.testVSphere)
+	t.Run("external-ip", s.testExternalIPs)
 	t.Run("ssh-one", s.testOneExistingHost)
 	t.Run("air-gap", s.testAirGap)
 	t.Run("ssh", s.testExistingHosts)

@@ -18,7 +18,7 @@ const (
 )
 
 // registryHosts all serve the same images.
-var registryHosts = []string{"registry-1.docker.io", "quay.io", "gcr.io"}
+var registryHosts = []string{"registry-1.docker.io", "quay.io", "gcr.io", "registry.k8s.io"}
 
 // downloadHosts resolve to the bridge in every node container. A missing image is then reported at once; a pull that hangs would
 // delay a drain.

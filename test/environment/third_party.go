@@ -42,6 +42,11 @@ func (r registry) addThirdParty(busybox *cri.Layer) error {
 			}
 		}
 	}
+	if dir := os.Getenv(VSphereVariable); dir != "" {
+		if err := r.addVSphere(dir, busybox); err != nil {
+			return err
+		}
+	}
 	if dir := os.Getenv(LocalPathVariable); dir != "" {
 		return r.addLocalPath(dir, busybox)
 	}
