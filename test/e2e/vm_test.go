@@ -71,6 +71,7 @@ func (c *siteCluster) testLifeOfVM(t *testing.T, s *dockerSuite) {
 	want := clusterSpec{Servers: 1, Version: s.previous}
 	c.awaitSpec(want)
 	c.scenario(t, "a Pod with a volume", func() {
+		c.inWorkload("wait serviceaccount/default --for=create --timeout=" + patience.String())
 		c.runWriters("pi1")
 		assert.Equal(c.t, "cgroup2fs", c.runOn("host-1", "stat -fc %T /sys/fs/cgroup"))
 		assert.Contains(c.t, c.runOn("host-1", "nft list ruleset"), "KUBE-SERVICES")
