@@ -140,7 +140,7 @@ func planCARotation(s *scope, p *plan) {
 		// A server that joins while etcd has no quorum gets the CAs from the disk of an older server, so replace it too.
 		p.record = s.draftRecord()
 		p.record.FormerCAs = s.staleCAs
-	case s.workload.PreviousCAs || s.workload.CAsErr != nil || s.unconfirmedCAs != nil:
+	case s.workload.PreviousCAs || s.workload.CAsErr != nil || s.awaitsCAConfirmation():
 		p.requeue(slowPoll)
 	default:
 		p.record = s.draftRecord()

@@ -40,25 +40,29 @@ func boundAddress(config k3s.Config) netip.Addr {
 // A cloud controller manager can report only external addresses, several networks and families in any order, and a virtual IP that
 // moves between servers. The address of the etcd member is preferred, because the servers already reach each other there.
 func nodeAddress(node *corev1.Node, endpoint k3s.Endpoint) netip.Addr {
-	var addresses []netip.Addr
-	for _, addressType := range []corev1.NodeAddressType{corev1.NodeInternalIP, corev1.NodeExternalIP} {
-		for _, address := range node.Status.Addresses {
-			if ip, err := netip.ParseAddr(address.Address); err == nil && address.Type == addressType && !ip.IsLinkLocalUnicast() {
-				addresses = append(addresses, ip)
-			}
+	member, _ := netip.ParseAddr(node.Annotations[k3s.EtcdNodeAddressAnnotation])
+	internal, external := addressesOfType(node, corev1.NodeInternalIP), addressesOfType(node, corev1.NodeExternalIP)
+	if slices.Contains(internal, member) || slices.Contains(external, member) {
+		return member
+	}
+	addresses := internal
+	if len(addresses) == 0 {
+		addresses = external
+	}
+	if len(addresses) == 0 {
+		return netip.Addr{}
+	}
+	// The endpoint's address is a virtual IP only if the Node has a second one of its kind.
+	shared, _ := netip.ParseAddr(endpoint.Host)
+	own := slices.IndexFunc(addresses, func(ip netip.Addr) bool { return ip != shared && ip.Is4() == addresses[0].Is4() })
+	return addresses[max(own, 0)]
+}
+
+func addressesOfType(node *corev1.Node, addressType corev1.NodeAddressType) (addresses []netip.Addr) {
+	for _, address := range node.Status.Addresses {
+		if ip, err := netip.ParseAddr(address.Address); err == nil && address.Type == addressType && !ip.IsLinkLocalUnicast() {
+			addresses = append(addresses, ip)
 		}
 	}
-	member, _ := netip.ParseAddr(node.Annotations[k3s.EtcdNodeAddressAnnotation])
-	shared, _ := netip.ParseAddr(endpoint.Host)
-	own := slices.IndexFunc(addresses, func(ip netip.Addr) bool { return ip != shared })
-	switch {
-	case slices.Contains(addresses, member):
-		return member
-	case own >= 0:
-		return addresses[own]
-	case len(addresses) > 0:
-		// The endpoint is the server's only address.
-		return shared
-	}
-	return netip.Addr{}
+	return addresses
 }

@@ -18,7 +18,7 @@ func TestSupervisorAddress_SelectsAnAddressThatBelongsToTheServer(t *testing.T) 
 		"only external":           {addresses: "Hostname=a ExternalIP=198.51.100.1", want: "198.51.100.1:6443"},
 		"only IPv6":               {addresses: "InternalIP=fe80::1 ExternalIP=2001:db8::1", want: "[2001:db8::1]:6443"},
 		"the virtual IP is first": {addresses: "InternalIP=192.0.2.10 InternalIP=192.0.2.1", want: "192.0.2.1:6443"},
-		"only the endpoint":       {addresses: "InternalIP=192.0.2.10", want: "192.0.2.10:6443"},
+		"the endpoint is its own": {addresses: "InternalIP=192.0.2.10 InternalIP=2001:db8::1 ExternalIP=198.51.100.1", want: "192.0.2.10:6443"},
 		"several networks":        {addresses: "InternalIP=2001:db8::1 InternalIP=192.0.2.1", member: "192.0.2.1", want: "192.0.2.1:6443"},
 		"an unlisted member":      {addresses: "InternalIP=192.0.2.1", member: "192.0.2.2", want: "192.0.2.1:6443"},
 		"no address":              {addresses: "Hostname=a"},
@@ -43,6 +43,15 @@ func TestReadServerCAs_ReportsAServerThatCannotBeProbed(t *testing.T) {
 	s := testScope(3)
 	s.readServerCAs(t.Context(), "fingerprint")
 	assert.EqualError(t, s.unconfirmedCAs, "Machine m0: the Node has no IP address")
+	assert.True(t, s.awaitsCAConfirmation())
+
+	s.now = s.now.Add(confirmationTimeout)
+	s.readServerCAs(t.Context(), "fingerprint")
+	assert.False(t, s.awaitsCAConfirmation(), "a tunnel that never works must not block the rotation forever")
+	recorder := events.NewFakeRecorder(1)
+	(&Reconciler{Recorder: recorder}).reportEndOfCARotation(s)
+	assert.Contains(t, <-recorder.Events, "Machine m0: the Node has no IP address")
+	assert.Zero(t, s.memory.unconfirmedSince, "the next rotation waits again")
 }
 
 func TestReportUnchecked_WarnsOnlyIfTheEgressModePreventsTheCheck(t *testing.T) {

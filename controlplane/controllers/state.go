@@ -61,6 +61,9 @@ type clusterState struct {
 	// lastRemoval is the time of that request.
 	lastRemoval time.Time
 
+	// unconfirmedSince is when a server first failed to confirm its CAs at the end of a rotation.
+	unconfirmedSince time.Time
+
 	// handOverEnds maps the name of a deleted Machine to the time from which its removal no longer waits for the virtual IP to move.
 	handOverEnds map[string]time.Time
 

@@ -39,7 +39,7 @@ func (r *Reconciler) report(ctx context.Context, s *scope, p *plan) error {
 	reportToken(s, p)
 	r.reportCredentials(s)
 	if p.endsCARotation {
-		r.reportUnchecked(s, "each server uses the new CAs")
+		r.reportEndOfCARotation(s)
 	}
 	r.reportEtcd(s)
 	r.reportWaits(ctx, s, p)

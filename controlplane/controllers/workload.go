@@ -156,6 +156,27 @@ func (s *scope) readServerCAs(ctx context.Context, serverCA string) {
 			s.unconfirmedCAs = fmt.Errorf("Machine %s: %w", server.Name, server.Err)
 		}
 	}
+	if s.unconfirmedCAs == nil || s.memory.unconfirmedSince.IsZero() {
+		s.memory.unconfirmedSince = s.now
+	}
+}
+
+// confirmationTimeout limits the wait for a server at the end of a CA rotation. The tunnel to a healthy server can fail permanently,
+// for a cause that the spec does not show.
+const confirmationTimeout = 10 * time.Minute
+
+func (s *scope) awaitsCAConfirmation() bool {
+	return s.unconfirmedCAs != nil && s.now.Sub(s.memory.unconfirmedSince) < confirmationTimeout
+}
+
+// reportEndOfCARotation warns if the CAs of a server were not checked.
+func (r *Reconciler) reportEndOfCARotation(s *scope) {
+	s.memory.unconfirmedSince = time.Time{}
+	r.reportUnchecked(s, "each server uses the new CAs")
+	if s.unconfirmedCAs != nil {
+		r.event(s, corev1.EventTypeWarning, "ServersNotChecked", "Probe",
+			"Could not check that each server uses the new CAs. %v. If that server has the previous CAs, restart its K3s", s.unconfirmedCAs)
+	}
 }
 
 func (s *scope) reachesEachServer() bool {
