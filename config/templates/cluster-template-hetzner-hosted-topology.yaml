@@ -2,8 +2,8 @@
 #
 # Each long expression below yields "|-", so that the variable in the next line is text even if it looks like 123, yes or a: b.
 # It yields nothing if that variable is empty, or begins with a quote of its own. These are the variables:
-#   CONTROL_PLANE_ENDPOINT_HOST: ${CONTROL_PLANE_ENDPOINT_HOST}
 #   HCLOUD_REGION: ${HCLOUD_REGION:=fsn1}
+#   CONTROL_PLANE_ENDPOINT_HOST: ${CONTROL_PLANE_ENDPOINT_HOST}
 #   HCLOUD_SSH_KEY: ${HCLOUD_SSH_KEY}
 #   HCLOUD_WORKER_MACHINE_TYPE: ${HCLOUD_WORKER_MACHINE_TYPE:=cx33}
 #   HCLOUD_IMAGE_NAME: ${HCLOUD_IMAGE_NAME:=ubuntu-24.04}
@@ -30,7 +30,8 @@ spec:
       - class: worker
         name: md-0
         replicas: ${WORKER_MACHINE_COUNT:=0}
-        failureDomain: "${HCLOUD_REGION:=fsn1}"
+        failureDomain: ${HCLOUD_REGION/${HCLOUD_REGION:=-}/${_UNSET_/#${HCLOUD_REGION/${HCLOUD_REGION#["']}/}/|-}}
+          ${HCLOUD_REGION:=fsn1}
     variables:
     - name: controlPlaneEndpointHost
       value: ${CONTROL_PLANE_ENDPOINT_HOST/${CONTROL_PLANE_ENDPOINT_HOST:=-}/${_UNSET_/#${CONTROL_PLANE_ENDPOINT_HOST/${CONTROL_PLANE_ENDPOINT_HOST#["']}/}/|-}}

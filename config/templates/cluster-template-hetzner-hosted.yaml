@@ -5,6 +5,7 @@
 # It yields nothing if that variable is empty, or begins with a quote of its own. These are the variables:
 #   CONTROL_PLANE_ENDPOINT_HOST: ${CONTROL_PLANE_ENDPOINT_HOST}
 #   HCLOUD_SSH_KEY: ${HCLOUD_SSH_KEY}
+#   HCLOUD_REGION: ${HCLOUD_REGION:=fsn1}
 #   HCLOUD_WORKER_MACHINE_TYPE: ${HCLOUD_WORKER_MACHINE_TYPE:=cx33}
 #   HCLOUD_IMAGE_NAME: ${HCLOUD_IMAGE_NAME:=ubuntu-24.04}
 apiVersion: cluster.x-k8s.io/v1beta2
@@ -81,7 +82,8 @@ spec:
     spec:
       clusterName: "${CLUSTER_NAME}"
       version: ${KUBERNETES_VERSION}
-      failureDomain: "${HCLOUD_REGION:=fsn1}"
+      failureDomain: ${HCLOUD_REGION/${HCLOUD_REGION:=-}/${_UNSET_/#${HCLOUD_REGION/${HCLOUD_REGION#["']}/}/|-}}
+        ${HCLOUD_REGION:=fsn1}
       bootstrap:
         configRef:
           apiGroup: bootstrap.cluster.x-k8s.io

@@ -28,7 +28,8 @@ spec:
       - class: worker
         name: md-0
         replicas: ${WORKER_MACHINE_COUNT:=0}
-        failureDomain: "${HCLOUD_REGION:=fsn1}"
+        failureDomain: ${HCLOUD_REGION/${HCLOUD_REGION:=-}/${_UNSET_/#${HCLOUD_REGION/${HCLOUD_REGION#["']}/}/|-}}
+          ${HCLOUD_REGION:=fsn1}
     variables:
     - name: region
       value: ${HCLOUD_REGION/${HCLOUD_REGION:=-}/${_UNSET_/#${HCLOUD_REGION/${HCLOUD_REGION#["']}/}/|-}}

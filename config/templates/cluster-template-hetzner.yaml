@@ -6,6 +6,7 @@
 #   HCLOUD_SSH_KEY: ${HCLOUD_SSH_KEY}
 #   HCLOUD_CONTROL_PLANE_MACHINE_TYPE: ${HCLOUD_CONTROL_PLANE_MACHINE_TYPE:=cx33}
 #   HCLOUD_IMAGE_NAME: ${HCLOUD_IMAGE_NAME:=ubuntu-24.04}
+#   HCLOUD_REGION: ${HCLOUD_REGION:=fsn1}
 #   HCLOUD_WORKER_MACHINE_TYPE: ${HCLOUD_WORKER_MACHINE_TYPE:=cx33}
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
@@ -121,7 +122,8 @@ spec:
     spec:
       clusterName: "${CLUSTER_NAME}"
       version: ${KUBERNETES_VERSION}
-      failureDomain: "${HCLOUD_REGION:=fsn1}"
+      failureDomain: ${HCLOUD_REGION/${HCLOUD_REGION:=-}/${_UNSET_/#${HCLOUD_REGION/${HCLOUD_REGION#["']}/}/|-}}
+        ${HCLOUD_REGION:=fsn1}
       bootstrap:
         configRef:
           apiGroup: bootstrap.cluster.x-k8s.io

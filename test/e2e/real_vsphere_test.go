@@ -6,8 +6,10 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -80,6 +82,12 @@ func (s *dockerSuite) startVSphere(t *testing.T) *environment.VCenter {
 		cancel()
 		assert.NoError(t, <-ended)
 	})
+
+	// With that gate, the provider does not start without the CRD.
+	module, err := exec.Command("go", "list", "-m", "-f", "{{.Dir}}", "sigs.k8s.io/cluster-api").Output()
+	require.NoError(t, err)
+	s.user.Run(t, "kubectl apply --server-side -f "+strings.TrimSpace(string(module))+
+		"/controlplane/kubeadm/config/crd/bases/controlplane.cluster.x-k8s.io_kubeadmcontrolplanes.yaml")
 
 	components := filepath.Join(os.Getenv(environment.VSphereVariable), "infrastructure-components.yaml")
 	s.user.Run(t, "EXP_NODE_ANTI_AFFINITY=true VSPHERE_USERNAME= VSPHERE_PASSWORD= clusterctl generate yaml --from "+components+

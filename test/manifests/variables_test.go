@@ -138,6 +138,8 @@ func TestTemplates_VariablesMayHaveTheirOwnQuotesOrBeEmpty(t *testing.T) {
 		assert.Regexp(t, `"datastore"(,"value")?:null`, empty)
 		assert.Contains(t, empty, `"*/Resources"`)
 	}
+	region := toJSON(t, readTemplate(t, "cluster-template-hetzner-topology.yaml").render(map[string]string{"HCLOUD_REGION": `'nbg1'`}))
+	assert.Contains(t, region, `"failureDomain":"nbg1"`)
 }
 
 // The values are from the guides of CAPV v1.16, CAPMOX v0.9, CAPM3 v1.13, CAPX v1.10, CAPH v1.1, CAPK v0.11, CAPA v2.11, CAPZ v1.26, CAPG v1.12

@@ -30,7 +30,7 @@ machine:
     placementGroupName: control-plane
   worker:
     placementGroupName: null # A placement group is limited to ten machines.
-failureDomain: '"${HCLOUD_REGION:=fsn1}"'
+failureDomain: ${HCLOUD_REGION:=fsn1}
 metadataService: true
 serverConfig:
   disableComponents: [servicelb, traefik] # The cloud provides load balancers, but needs a location that Traefik's Service does not set.
