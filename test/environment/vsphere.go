@@ -32,10 +32,11 @@ const (
 )
 
 // helmJob stands in for the entry point of rancher/klipper-helm, which would download the chart. K3s passes the arguments of "helm install".
+// It repeats the job until the release has the label.
 const helmJob = `export HOME=/tmp
 for file in /config/*.yaml; do set -- "$@" --values "$file"; done
 shift
-exec /helm upgrade --install "$@" "$NAME" "/$NAME.tgz"`
+exec /helm upgrade --install --labels "helmcharts.helm.cattle.io/configHash=$CONFIG_HASH" "$@" "$NAME" "/$NAME.tgz"`
 
 // addVSphere adds the images with which K3s installs and runs the cloud controller manager.
 func (r registry) addVSphere(dir string, busybox *cri.Layer) error {
