@@ -4,6 +4,7 @@ package e2e
 
 import (
 	"context"
+	"fmt"
 	"runtime"
 	"strings"
 	"testing"
@@ -81,7 +82,13 @@ func (c *siteCluster) testLifeOfVM(t *testing.T, s *dockerSuite) {
 		data, machines := c.volumeData("pi1"), c.machineUIDs()
 		require.NoError(c.t, c.vm.Reboot(c.t.Context()))
 		c.awaitReturn(want)
-		assert.True(c.t, strings.HasPrefix(c.volumeData("pi1"), data+"\n"), "the Pod has started again with its data")
+		// The Pod's status is still that of the previous boot.
+		c.eventually("a second start of the Pod, with its data", func(context.Context) error {
+			if current := c.volumeData("pi1"); !strings.HasPrefix(current, data+"\n") {
+				return fmt.Errorf("the volume has %q, and had %q", current, data)
+			}
+			return nil
+		})
 		assert.Equal(c.t, machines, c.machineUIDs())
 	})
 	c.testRestart(t, want)
