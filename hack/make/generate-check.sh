@@ -15,7 +15,7 @@ generated() {
 	(cd "$1" && find bootstrap controlplane config docs test/sandbox \
 		-name 'zz_generated.*.go' -o -path '*/docs/api/*.md' -o -path '*/crd/bases/*.yaml' -o -path '*/rbac/*/role.yaml' \
 		-o -path 'config/templates/*.yaml')
-	printf '%s\n' docs/{plugin,flags}.md README.md test/README.md docs/support.md .github/workflows/{test,nightly}.yml
+	printf '%s\n' docs/{plugin,flags}.md docs/images/up.svg README.md test/README.md docs/support.md .github/workflows/{test,nightly}.yml
 }
 
 # Delete the generated YAML from the copy first, so that files that are no longer generated show up in the diff.

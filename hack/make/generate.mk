@@ -1,4 +1,4 @@
-# Generates code, CRDs, RBAC roles, cluster templates and reference pages.
+# Generates code, CRDs, RBAC roles, cluster templates, reference pages and the README's recording.
 
 ##@ Generate and lint
 
@@ -9,7 +9,7 @@ HOSTED := controlplane/internal/hosted
 CONTROL_PLANE := controlplane/controllers $(filter-out $(HOSTED),$(wildcard controlplane/internal/*))
 
 .PHONY: generate
-generate: $(CONTROLLER_GEN) $(CRD_REF_DOCS) ## Generate deepcopy code, CRDs, RBAC roles, templates, the reference pages and the version tables
+generate: $(CONTROLLER_GEN) $(CRD_REF_DOCS) ## Generate deepcopy code, CRDs, RBAC roles, templates, the reference pages, the version tables and the README's recording
 	$(CONTROLLER_GEN) object $(API) $(SANDBOX_API)
 	$(CONTROLLER_GEN) crd $(API) output:crd:artifacts:config=config/crd/bases
 	$(CONTROLLER_GEN) crd $(SANDBOX_API) output:crd:artifacts:config=test/sandbox/config/crd/bases
@@ -25,6 +25,7 @@ generate: $(CONTROLLER_GEN) $(CRD_REF_DOCS) ## Generate deepcopy code, CRDs, RBA
 		output:rbac:artifacts:config=config/rbac/infrastructure
 	go run ./hack/versions
 	go run ./hack/reference
+	go run ./hack/recording
 	$(call api_reference,bootstrap/api/v1beta4,bootstrap)
 	$(call api_reference,controlplane/api/v1beta4,control-plane)
 	$(call api_reference,infrastructure/api/v1alpha1,infrastructure)
