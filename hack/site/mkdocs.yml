@@ -35,16 +35,27 @@ markdown_extensions:
 nav:
 - Home: README.md
 - Start:
-  - From three hosts to a cluster: first-cluster.md
   - Quick start: quick-start.md
   - Installation: installation.md
   - Operator upgrades: operator-upgrades.md
   - Architecture: architecture.md
   - Coming from cluster-api-k3s: coming-from-cluster-api-k3s.md
+- Existing hosts:
+  - From three hosts to a cluster: first-cluster.md
+  - Logins for up: up-logins.md
+  - Networks for up: up-networks.md
+  - Up without internet access: up-offline.md
+  - If up does not finish: up-troubleshooting.md
+  - A cluster that manages itself: self-management.md
+  - Providers of a cluster from up: self-managed-providers.md
+  - cert-manager: cert-manager.md
+  - Hosts over SSH: ssh.md
+  - Sites behind NAT: nat.md
+  - Operate existing hosts: existing-host-operations.md
+  - k0smotron (deprecated): k0smotron.md
 - Recover:
   - Disaster recovery: disaster-recovery.md
   - Troubleshooting: troubleshooting.md
-  - If up does not finish: up-troubleshooting.md
   - etcd health: etcd.md
   - Restore: restore.md
   - Snapshots: snapshots.md
@@ -52,19 +63,9 @@ nav:
   - Leaked credentials: leaked-credentials.md
 - Configure:
   - Templates: templates.md
-  - Existing hosts: ssh.md
-  - Operate existing hosts: existing-host-operations.md
-  - Sites behind NAT: nat.md
-  - k0smotron (deprecated): k0smotron.md
   - K3s configuration: k3s-configuration.md
   - Bootstrap: bootstrap.md
   - High availability: high-availability.md
-  - Self-management: self-management.md
-  - Logins for up: up-logins.md
-  - Networks for up: up-networks.md
-  - Up without internet access: up-offline.md
-  - Self-managed providers: self-managed-providers.md
-  - cert-manager: cert-manager.md
   - Hosted control planes: hosted.md
   - Air gap: air-gap.md
   - GitOps: gitops.md
