@@ -16,7 +16,7 @@ const (
 	// Probe is a series of single requests, joins and restores.
 	Probe Observation = "a build of K3s 1.36 with --disable-agent, probed with single commands"
 
-	// SuiteRun is a run of the conformance suite, on the build that docs/testing.md describes. Use it only if every assertion
+	// SuiteRun is a run of the conformance suite, on the build that test/README.md describes. Use it only if every assertion
 	// of the case ran, and none depends on the emulator or on a part that the build replaces.
 	SuiteRun Observation = "a build of K3s 1.36 with --disable-agent, in a run of this case"
 )
