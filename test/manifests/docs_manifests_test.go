@@ -1,6 +1,7 @@
 package manifests
 
 import (
+	"encoding/json"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -36,7 +37,10 @@ func TestDocs_ManifestsAreAccepted(t *testing.T) {
 	tested := 0
 	for _, page := range pages(t) {
 		for _, b := range blocksOf(t, page) {
-			assert.Containsf(t, []string{"haproxy", "mermaid", "sh", "ssh-config", "text", "yaml"}, b.language, "%s: no test checks blocks in this language", b)
+			assert.Containsf(t, []string{"haproxy", "json", "mermaid", "sh", "ssh-config", "text", "yaml"}, b.language, "%s: no test checks blocks in this language", b)
+			if b.language == "json" {
+				assert.Truef(t, json.Valid([]byte(b.text)), "%s is not valid JSON", b)
+			}
 			if b.language != "yaml" {
 				assert.NotContainsf(t, b.text, "apiVersion:", "%s: a manifest must be in a yaml block to be tested", b)
 				continue
