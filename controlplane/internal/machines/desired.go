@@ -7,13 +7,13 @@ import (
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/feature"
-	"sigs.k8s.io/cluster-api/util/labels/format"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
 	"github.com/capk3s/capk3s/internal/operation/inplace"
 	"github.com/capk3s/capk3s/internal/spec/clusternetwork"
+	"github.com/capk3s/capk3s/internal/spec/servermachine"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/initialization"
 )
@@ -106,13 +106,7 @@ func (d *Desired) machineLabels() map[string]string {
 //
 // KThreesConfigs and infrastructure machines are created with only these labels. The user's labels are added afterwards with
 // server-side apply, so that they can be removed again. Server-side apply cannot remove a label that was set at creation.
-func (g *Group) Labels() map[string]string {
-	return map[string]string{
-		clusterv1.ClusterNameLabel:             g.Cluster.Name,
-		clusterv1.MachineControlPlaneLabel:     "",
-		clusterv1.MachineControlPlaneNameLabel: format.MustFormatValue(g.ControlPlane.Name),
-	}
-}
+func (g *Group) Labels() map[string]string { return g.builder().Labels() }
 
 // Annotations returns a Machine's annotations: the user's, the etcd pre-terminate hook, the records of a remediation, a
 // restart and a failed start, the name of its etcd member, and skip-remediation during an in-place update. It does not add the hook
@@ -190,30 +184,15 @@ func copyMap(m map[string]string) map[string]string {
 
 // Config returns the KThreesConfig of a new server. The network parameter holds the network settings inherited from the Cluster.
 func (d *Desired) Config(c *Creation, name string, network clusternetwork.Network) *bootstrapv1.KThreesConfig {
-	var annotations map[string]string
-	switch {
-	case c.Snapshot != "":
-		annotations = map[string]string{
-			bootstrapv1.BootstrapRoleAnnotation: bootstrapv1.RoleRestore, bootstrapv1.RestoreSnapshotAnnotation: c.Snapshot,
-		}
-		if c.Discards {
-			annotations[bootstrapv1.RestoreDiscardsAnnotation] = "true"
-		}
-	case !c.First:
-		annotations = map[string]string{bootstrapv1.BootstrapRoleAnnotation: bootstrapv1.RoleJoin}
+	bootstrap := servermachine.Bootstrap{Snapshot: c.Snapshot, Discards: c.Discards, Network: network}
+	if !c.First {
+		bootstrap.Role = bootstrapv1.RoleJoin
 	}
-	if value := clusternetwork.Annotation(network); value != "" {
-		annotations = copyMap(annotations)
-		annotations[bootstrapv1.ClusterNetworkAnnotation] = value
-	}
-	return &bootstrapv1.KThreesConfig{
-		ObjectMeta: metav1.ObjectMeta{
-			Name:            name,
-			Namespace:       d.ControlPlane.Namespace,
-			Labels:          d.Labels(),
-			Annotations:     annotations,
-			OwnerReferences: []metav1.OwnerReference{ownerReference(d.ControlPlane)},
-		},
-		Spec: *d.ControlPlane.Spec.KThreesConfigSpec.DeepCopy(),
-	}
+	config := d.builder().Config(name, bootstrap)
+	config.OwnerReferences = []metav1.OwnerReference{ownerReference(d.ControlPlane)}
+	return config
+}
+
+func (g *Group) builder() servermachine.Builder {
+	return servermachine.Builder{Cluster: g.Cluster, ControlPlane: g.ControlPlane}
 }

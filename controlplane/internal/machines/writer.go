@@ -63,19 +63,8 @@ func (w *Writer) Create(ctx context.Context, c *Creation, name string, network c
 	if err := errors.Join(w.applyMetadata(ctx, config), w.applyMetadata(ctx, infra)); err != nil {
 		return err
 	}
-	machine := w.Machine(&clusterv1.Machine{
-		ObjectMeta: metav1.ObjectMeta{Name: name},
-		Spec: clusterv1.MachineSpec{
-			Version: w.ControlPlane.Spec.Version,
-			Bootstrap: clusterv1.Bootstrap{ConfigRef: clusterv1.ContractVersionedObjectReference{
-				APIGroup: bootstrapv1.GroupVersion.Group, Kind: bootstrapv1.KThreesConfigKind, Name: name,
-			}},
-			InfrastructureRef: clusterv1.ContractVersionedObjectReference{
-				APIGroup: infra.GroupVersionKind().Group, Kind: infra.GetKind(), Name: name,
-			},
-			FailureDomain: c.FailureDomain,
-		},
-	})
+	machine := w.Machine(w.builder().Machine(name, infra.GroupVersionKind().GroupKind()))
+	machine.Spec.FailureDomain = c.FailureDomain
 	if err := w.applyMachine(ctx, machine); err != nil {
 		return err
 	}

@@ -15,7 +15,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/uuid"
 	"k8s.io/client-go/tools/events"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util/labels/format"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
@@ -25,8 +24,8 @@ import (
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts/claim"
 	"github.com/capk3s/capk3s/internal/spec/clusternetwork"
-	"github.com/capk3s/capk3s/internal/spec/machinename"
 	"github.com/capk3s/capk3s/internal/spec/renewal"
+	"github.com/capk3s/capk3s/internal/spec/servermachine"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/initialization"
@@ -96,35 +95,28 @@ type firstServer struct {
 
 // addFirstServer adds the objects that the providers would have created for the server, and completes the record.
 func (b *blueprint) addFirstServer(ctx context.Context, first firstServer, record *initialization.Record) error {
-	spec := &b.controlPlane.Spec
-	naming := machinename.Naming{Template: spec.MachineNaming.Template, Cluster: b.cluster.Name, ControlPlane: b.controlPlane.Name}
-	if err := naming.Check(); err != nil {
+	builder := servermachine.Builder{Cluster: b.cluster, ControlPlane: b.controlPlane}
+	if err := builder.Naming().Check(); err != nil {
 		return err
 	}
-	meta := metav1.ObjectMeta{Namespace: b.cluster.Namespace, Name: naming.New(), Labels: map[string]string{
-		clusterv1.ClusterNameLabel: b.cluster.Name, clusterv1.MachineControlPlaneLabel: "",
-		clusterv1.MachineControlPlaneNameLabel: format.MustFormatValue(b.controlPlane.Name),
-	}}
-	sshMachine := b.newSSHMachine(meta, first.host)
+	name := builder.Naming().New()
+	sshMachine := b.newSSHMachine(builder.ObjectMeta(name), first.host)
 	if first.source != "" {
 		sshMachine.Annotations[sourceAnnotation] = first.source
 	}
-	config := b.newConfig(meta, first.snapshot, record.Network)
+	config := builder.Config(name, servermachine.Bootstrap{Role: bootstrapv1.RoleInit, Snapshot: first.snapshot, Network: record.Network})
+	annotateCertificates(config)
 	data, err := b.newDataSecret(ctx, config, first.previous)
 	if err != nil {
 		return fmt.Errorf("the bootstrap data of the first server cannot be rendered: %w", err)
 	}
-	machine := &clusterv1.Machine{ObjectMeta: meta, Spec: clusterv1.MachineSpec{
-		ClusterName: b.cluster.Name, Version: spec.Version, ProviderID: sshMachine.Spec.ProviderID,
-		Bootstrap: clusterv1.Bootstrap{DataSecretName: &data.Name, ConfigRef: clusterv1.ContractVersionedObjectReference{
-			APIGroup: bootstrapv1.GroupVersion.Group, Kind: bootstrapv1.KThreesConfigKind, Name: meta.Name,
-		}},
-		InfrastructureRef: clusterv1.ContractVersionedObjectReference{APIGroup: infrav1.GroupVersion.Group, Kind: infrav1.MachineKind, Name: meta.Name},
-	}}
+	machine := builder.Machine(name, infrav1.GroupVersion.WithKind(infrav1.MachineKind).GroupKind())
+	machine.Spec.ProviderID = sshMachine.Spec.ProviderID
+	machine.Spec.Bootstrap.DataSecretName = &data.Name
 	// The objects are restored only into the running server, so the operator must never initialize the cluster again.
 	record.Served = true
 	record.Time = now()
-	record.Machine = meta.Name
+	record.Machine = name
 	if first.snapshot != "" {
 		record.Restore = &initialization.Restore{RequestedAt: record.Time, DecidedAt: record.Time, Snapshot: first.snapshot}
 	}
@@ -135,7 +127,7 @@ func (b *blueprint) addFirstServer(ctx context.Context, first firstServer, recor
 }
 
 func (b *blueprint) newSSHMachine(meta metav1.ObjectMeta, host string) *infrav1.KThreesSSHMachine {
-	machine := &infrav1.KThreesSSHMachine{ObjectMeta: *meta.DeepCopy(), Spec: infrav1.KThreesSSHMachineSpec{Pool: b.serverPool()}}
+	machine := &infrav1.KThreesSSHMachine{ObjectMeta: meta, Spec: infrav1.KThreesSSHMachineSpec{Pool: b.serverPool()}}
 	machine.Annotations = map[string]string{
 		clusterv1.TemplateClonedFromNameAnnotation:      b.serverTemplate.Name,
 		clusterv1.TemplateClonedFromGroupKindAnnotation: b.serverTemplate.GroupVersionKind().GroupKind().String(),
@@ -146,21 +138,12 @@ func (b *blueprint) newSSHMachine(meta metav1.ObjectMeta, host string) *infrav1.
 	return machine
 }
 
-func (b *blueprint) newConfig(meta metav1.ObjectMeta, snapshot string, network clusternetwork.Network) *bootstrapv1.KThreesConfig {
-	config := &bootstrapv1.KThreesConfig{ObjectMeta: *meta.DeepCopy(), Spec: *b.serverSpec().DeepCopy()}
-	config.Annotations = map[string]string{
-		bootstrapv1.BootstrapRoleAnnotation:               bootstrapv1.RoleInit,
-		clusterv1.MachineCertificatesExpiryDateAnnotation: time.Now().Add(k3s.CertificateLifetime).UTC().Format(time.RFC3339),
-		renewal.Annotation:                                strconv.FormatBool(renewal.EnabledBy(&config.Spec)),
-	}
-	if value := clusternetwork.Annotation(network); value != "" {
-		config.Annotations[bootstrapv1.ClusterNetworkAnnotation] = value
-	}
-	if snapshot != "" {
-		config.Annotations[bootstrapv1.BootstrapRoleAnnotation] = bootstrapv1.RoleRestore
-		config.Annotations[bootstrapv1.RestoreSnapshotAnnotation] = snapshot
-	}
-	return config
+// annotateCertificates records when the server's certificates expire and whether it renews them, as the bootstrap provider does when
+// it renders the data.
+func annotateCertificates(config *bootstrapv1.KThreesConfig) {
+	expiry := time.Now().Add(k3s.CertificateLifetime).UTC().Format(time.RFC3339)
+	metav1.SetMetaDataAnnotation(&config.ObjectMeta, clusterv1.MachineCertificatesExpiryDateAnnotation, expiry)
+	metav1.SetMetaDataAnnotation(&config.ObjectMeta, renewal.Annotation, strconv.FormatBool(renewal.EnabledBy(&config.Spec)))
 }
 
 // dataKey is the key of bootstrap data and of a kubeconfig in their Secrets.
