@@ -210,7 +210,7 @@ func anyServerReady(s *scope) *refusal.Error {
 	if s.workload.NodesErr != nil || len(s.Machines.Filter(s.etcd().NodeReady)) > 0 {
 		return apiReachable(s)
 	}
-	return refusal.New(serverNotReadyReason, "No server has a ready Node")
+	return refusal.New(machines.ServerNotReadyReason, "No server has a ready Node")
 }
 
 const quorumRunbook = "https://github.com/capk3s/capk3s/blob/main/docs/disaster-recovery.md#the-api-is-down"

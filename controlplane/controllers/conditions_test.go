@@ -19,6 +19,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -295,7 +296,7 @@ func TestReportWaits_EmitsEventsOnlyForNewFailures(t *testing.T) {
 	} {
 		p := &plan{}
 		for _, message := range step.failures {
-			p.waitFor(scaleUp, refusal.New(serverNotReadyReason, "%s", message))
+			p.waitFor(scaleUp, refusal.New(machines.ServerNotReadyReason, "%s", message))
 		}
 		r.reportWaits(context.Background(), s, p)
 		for _, condition := range computeConditions(s, p) {
@@ -325,7 +326,7 @@ func TestReportWaits_LogsExpectedWaitOnceWithoutAnEvent(t *testing.T) {
 		}
 	}
 	require.Len(t, lines, 1)
-	require.Contains(t, lines[0], machineDeletingReason)
+	require.Contains(t, lines[0], machines.DeletingReason)
 	require.Empty(t, recorder.Events)
 }
 

@@ -7,6 +7,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
@@ -16,7 +17,7 @@ import (
 // member that is needed for quorum is skipped for now, so that a dead member can be removed first.
 func planEtcdRemoval(s *scope, p *plan) {
 	for _, machine := range s.Deleting().SortedByDeletionTimestamp() {
-		p.waitFor(removeMember, hostBlocksDeletion(machine))
+		p.waitFor(removeMember, machines.HostBlocksDeletion(machine))
 	}
 	var drained []*clusterv1.Machine
 	for _, machine := range s.Deleting().Filter(etcd.HasHook).SortedByDeletionTimestamp() {

@@ -17,7 +17,7 @@ import (
 func (s *scope) failedServer() *clusterv1.Machine {
 	view := s.etcd()
 	return s.mayHaveFailed().Filter(func(machine *clusterv1.Machine) bool {
-		neverStarted := view.NeverHadNode(machine) && s.isOverdue(machine, machine.CreationTimestamp.Time)
+		neverStarted := view.NeverHadNode(machine) && s.IsOverdue(machine, machine.CreationTimestamp.Time, s.now)
 		return neverStarted || view.KeepsExiting(machine)
 	}).Oldest()
 }

@@ -179,7 +179,7 @@ func keepsEndpoint(s *scope, d disruption) *refusal.Error {
 	if err != nil || endpoint.IsLoopback() || member == nil || !slices.Contains(member.PeerURLs, "https://"+netip.AddrPortFrom(endpoint, 2380).String()) {
 		return nil
 	}
-	return refusal.New(heldServerReason, "Keeping Machine %s, because its address %s is the control plane endpoint. Change the endpoint first. See "+
+	return refusal.New(machines.ServerHeldReason, "Keeping Machine %s, because its address %s is the control plane endpoint. Change the endpoint first. See "+
 		"https://github.com/capk3s/capk3s/blob/main/docs/deletion.md#delete-a-server", machine.Name, endpoint)
 }
 

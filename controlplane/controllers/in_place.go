@@ -200,7 +200,7 @@ func (p *plan) describeUpdate(s *scope, machine *clusterv1.Machine) inplace.Inpu
 		})
 	}
 	if in.Unreachable = cmp.Or(failed(s, mayReachHost...)...); in.Unreachable == nil && s.etcd().NodeOf(machine) == nil {
-		in.Unreachable = refusal.New(serverNotReadyReason, "Waiting for Machine %s to have a Node", machine.Name)
+		in.Unreachable = refusal.New(machines.ServerNotReadyReason, "Waiting for Machine %s to have a Node", machine.Name)
 	}
 	in.Unstable = p.mayRestart(s, machine)
 	in.Unverified = updateVerified(s, machine)
@@ -299,10 +299,10 @@ func updateVerified(s *scope, machine *clusterv1.Machine) *refusal.Error {
 		return blocked
 	}
 	if version := s.inPlace.record.Version; s.nodeVersion(machine) != version {
-		return refusal.New(serverNotReadyReason, "Waiting for the Node to report K3s %s", version)
+		return refusal.New(machines.ServerNotReadyReason, "Waiting for the Node to report K3s %s", version)
 	}
 	if !s.etcd().IsHealthy(machine) {
-		return refusal.New(serverNotReadyReason, "Waiting for the Node and its etcd member to become healthy")
+		return refusal.New(machines.ServerNotReadyReason, "Waiting for the Node and its etcd member to become healthy")
 	}
 	return nil
 }

@@ -14,6 +14,7 @@ import (
 
 	"github.com/capk3s/capk3s/bootstrap/rendered"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
 	"github.com/capk3s/capk3s/internal/nodetask"
@@ -62,7 +63,7 @@ func (s *scope) probeServers(ctx context.Context) {
 	servers := s.rotationServers()
 	rotation.Probe(ctx, s.remote, servers, func(_ *rotation.Server, client workload.Server) error { return client.Ready(ctx) })
 	if i := slices.IndexFunc(servers, func(server rotation.Server) bool { return server.Err != nil }); i >= 0 {
-		s.inPlace.notServing = refusal.New(serverNotReadyReason, "Waiting for the server of Machine %s to respond: %v", servers[i].Name, servers[i].Err)
+		s.inPlace.notServing = refusal.New(machines.ServerNotReadyReason, "Waiting for the server of Machine %s to respond: %v", servers[i].Name, servers[i].Err)
 	}
 }
 

@@ -144,14 +144,14 @@ func planFirstMachine(s *scope, p *plan) {
 // clusterLost explains how to recover an initialized cluster that has no Machines.
 func clusterLost(s *scope, state initialization.State) *refusal.Error {
 	if s.foundRunningServer() {
-		return refusal.New(clusterLostReason, "A K3s server responds at the control plane endpoint %s, but this cluster has no Machines. Restore its Secrets "+
+		return refusal.New(machines.ClusterLostReason, "A K3s server responds at the control plane endpoint %s, but this cluster has no Machines. Restore its Secrets "+
 			"and Machines from a backup. If the server belongs to a different cluster, stop it or give this Cluster a different endpoint", k3s.EndpointOf(s.Cluster))
 	}
 	snapshotAdvice := ""
 	if s.embeddedEtcd() {
 		snapshotAdvice = fmt.Sprintf(", or restore the data from a snapshot: clusterctl k3s restore %s -n %s --from latest", s.Cluster.Name, s.Cluster.Namespace)
 	}
-	return refusal.New(clusterLostReason, "The cluster was initialized before (%s), but has no Machines. Restore the Machines from a backup%s. As a last "+
+	return refusal.New(machines.ClusterLostReason, "The cluster was initialized before (%s), but has no Machines. Restore the Machines from a backup%s. As a last "+
 		"resort, set the annotation %s=true to initialize a new cluster", state.Reason, snapshotAdvice, controlplanev1.AllowInitAnnotation)
 }
 
@@ -164,11 +164,11 @@ func planBootingServer(s *scope, p *plan) {
 	}
 	switch {
 	case !first.DeletionTimestamp.IsZero():
-		p.waitFor(scaleUp, refusal.Wait(machineDeletingReason, "Waiting for Machine %s to be deleted", first.Name))
+		p.waitFor(scaleUp, refusal.Wait(machines.DeletingReason, "Waiting for Machine %s to be deleted", first.Name))
 	case s.isOutdated(first):
 		p.planDelete(s, first)
 	case s.LacksServer():
-		p.waitFor(scaleUp, refusal.New(serverNotReadyReason, "%s", bootingMessage(initialization.State{Machine: first.Name})))
+		p.waitFor(scaleUp, refusal.New(machines.ServerNotReadyReason, "%s", bootingMessage(initialization.State{Machine: first.Name})))
 	}
 }
 

@@ -75,7 +75,7 @@ func TestDecide_KeepsAllServersOfUnreachableClusterAfterStatusLoss(t *testing.T)
 		markDeleting(s, "m0")
 		p = decide(s)
 		assert.Empty(t, p.release, "the hook is kept")
-		assert.Contains(t, waitMessages(p), unreachableReason)
+		assert.Contains(t, waitMessages(p), workload.UnreachableReason)
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/test/tier"
 )
 
@@ -66,7 +67,7 @@ func (m *model) followAdviceOnRestoreOverHeldServers() {
 	})
 	switch request, advises := &m.controlPlane.Spec.Restore, m.controller.advises; {
 	case request.Snapshot == "":
-	case m.hasQuorum() && advises(heldServerReason, "remove spec.restore"):
+	case m.hasQuorum() && advises(machines.ServerHeldReason, "remove spec.restore"):
 		if restored {
 			m.reached[restoredWhileHeld] = true
 			return
@@ -74,7 +75,7 @@ func (m *model) followAdviceOnRestoreOverHeldServers() {
 		m.logf("the user removes spec.restore")
 		*request = controlplanev1.RestoreSpec{}
 		m.controller.wake()
-	case !m.hasQuorum() && (advises(heldServerReason, "remove spec.restore") || advises(heldServerReason, "discardCurrentData")):
+	case !m.hasQuorum() && (advises(machines.ServerHeldReason, "remove spec.restore") || advises(machines.ServerHeldReason, "discardCurrentData")):
 		m.requestRestore(request.Snapshot)
 		m.logf("the user sets discardCurrentData")
 		request.DiscardCurrentData = new(true)
@@ -92,13 +93,13 @@ func (m *model) followAdviceOnHeldServers() {
 	for _, s := range m.servers {
 		broken := !s.lostAt.IsZero() || s.defect != ""
 		switch {
-		case s.membership == voter && broken && advises(serverOverdueReason, ""):
+		case s.membership == voter && broken && advises(machines.ServerOverdueReason, ""):
 			if m.removeMember(s.memberName()) == nil {
 				m.logf("the user removes the dead server %s from etcd", s.name)
 				s.node = nil
 			}
 		case !s.isActive():
-		case advises(serverOverdueReason, s.name),
+		case advises(machines.ServerOverdueReason, s.name),
 			(broken || s.membership == removedFromEtcd) && advises(serverDownReason, s.name):
 			m.deleteByUser(s)
 		}

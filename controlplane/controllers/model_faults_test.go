@@ -12,6 +12,7 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -322,7 +323,7 @@ func (m *model) followAdvice() {
 	m.followUpdateAdvice()
 	advises := m.controller.advises
 	for _, s := range m.servers {
-		if s.isActive() && (!s.lostAt.IsZero() || s.defect != "") && m.isRestoring() && advises(serverOverdueReason, s.name) {
+		if s.isActive() && (!s.lostAt.IsZero() || s.defect != "") && m.isRestoring() && advises(machines.ServerOverdueReason, s.name) {
 			m.deleteByUser(s)
 		}
 	}
@@ -340,7 +341,7 @@ func (m *model) followAdvice() {
 			s.node.deleting = true
 		}
 	}
-	if m.served || m.anyServer() != nil || !advises(clusterLostReason, controlplanev1.AllowInitAnnotation) {
+	if m.served || m.anyServer() != nil || !advises(machines.ClusterLostReason, controlplanev1.AllowInitAnnotation) {
 		return
 	}
 	m.logf("the user allows the control plane to initialize the cluster again")

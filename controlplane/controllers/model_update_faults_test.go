@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/annotations"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
 )
 
 // updateFaults are the additional faults and user actions of a cluster with in-place updates.
@@ -266,7 +267,7 @@ func (m *model) followUpdateAdvice() {
 			s.files.failure = ""
 			m.logf("the user repairs %s, which then runs %s", s.name, s.files.installed)
 		}
-		if s.isActive() && annotations.HasRemediateMachine(s.machine) && m.replicas() == 1 && m.controller.advises(serverNotReadyReason, "to recover or be replaced") {
+		if s.isActive() && annotations.HasRemediateMachine(s.machine) && m.replicas() == 1 && m.controller.advises(machines.ServerNotReadyReason, "to recover or be replaced") {
 			delete(s.machine.Annotations, clusterv1.RemediateMachineAnnotation)
 			m.logf("the user withdraws the remediation of %s, which is the only server", s.name)
 		}

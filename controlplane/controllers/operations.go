@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/internal/operation"
 	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/refusal"
@@ -35,7 +36,7 @@ func (p *plan) progress(s *scope, kind operation.Kind) operation.Progress {
 		}
 	case operation.Remediation:
 		if unhealthy := s.Unhealthy(); len(unhealthy) > 0 {
-			progress := operation.Progress{Stage: operation.Due, Wait: refusal.New(serverNotReadyReason, "Waiting for %s to recover or be replaced", text.Machines(unhealthy))}
+			progress := operation.Progress{Stage: operation.Due, Wait: refusal.New(machines.ServerNotReadyReason, "Waiting for %s to recover or be replaced", text.Machines(unhealthy))}
 			if p.remediating {
 				progress.Stage = operation.Critical
 			}

@@ -85,7 +85,7 @@ func planStartOfRestore(s *scope, p *plan, requested *controlplanev1.RestoreSpec
 
 	// A first server that never accepted requests has no data, but could still start a second cluster.
 	if first := s.Machines[s.record.Machine]; first != nil && !s.record.Served {
-		p.waitFor(restoreSnapshot, refusal.New(machineDeletingReason, "Deleting Machine %s, which never accepted requests", first.Name), hostBlocksDeletion(first))
+		p.waitFor(restoreSnapshot, refusal.New(machines.DeletingReason, "Deleting Machine %s, which never accepted requests", first.Name), machines.HostBlocksDeletion(first))
 		p.abandon(first, s.draftRecord())
 		return true
 	}
@@ -93,7 +93,7 @@ func planStartOfRestore(s *scope, p *plan, requested *controlplanev1.RestoreSpec
 	if p.waitFor(restoreSnapshot, append(failed(s, mayRestore...), previousServersGone(s), trialPossible(s))...) {
 		// The request may be a leftover in the manifest of a new cluster.
 		if len(s.Machines) == 0 && !s.record.Served {
-			p.waitFor(restoreSnapshot, refusal.New(clusterLostReason, "To create a new cluster instead, remove spec.restore"))
+			p.waitFor(restoreSnapshot, refusal.New(machines.ClusterLostReason, "To create a new cluster instead, remove spec.restore"))
 		}
 		return true
 	}
@@ -235,7 +235,7 @@ func planRestoredServer(s *scope, p *plan) {
 	case canceled && server == nil:
 		p.rejectRestore(s, record)
 	case canceled:
-		p.waitFor(restoreSnapshot, refusal.New(controlplanev1.RestoreRefusedReason, "%s", record.Restore.Message), hostBlocksDeletion(server))
+		p.waitFor(restoreSnapshot, refusal.New(controlplanev1.RestoreRefusedReason, "%s", record.Restore.Message), machines.HostBlocksDeletion(server))
 		if s.trialPassed() {
 			p.record = record
 		}
@@ -257,7 +257,7 @@ func planRestoredServer(s *scope, p *plan) {
 			p.startRestore(s, *record.Restore)
 		}
 	case !server.DeletionTimestamp.IsZero():
-		p.waitFor(restoreSnapshot, refusal.Wait(machineDeletingReason, "Waiting for Machine %s to be deleted before it is replaced", server.Name), hostBlocksDeletion(server))
+		p.waitFor(restoreSnapshot, refusal.Wait(machines.DeletingReason, "Waiting for Machine %s to be deleted before it is replaced", server.Name), machines.HostBlocksDeletion(server))
 		p.abandon(server, record)
 	default:
 		explainRestoredServer(s, p, server)
@@ -270,16 +270,16 @@ func explainRestoredServer(s *scope, p *plan, server *clusterv1.Machine) {
 	if p.waitFor(restoreSnapshot, hasBootstrapData(s, server.Name)) {
 		return
 	}
-	p.waitFor(restoreSnapshot, refusal.New(serverNotReadyReason, "%s", notInitializedMessage(s)))
-	if s.refusedByServer() {
+	p.waitFor(restoreSnapshot, refusal.New(machines.ServerNotReadyReason, "%s", notInitializedMessage(s)))
+	if s.workload.RefusedByServer() {
 		return
 	}
 	if s.restoredServerIsLate() {
 		p.waitFor(restoreSnapshot, previousServersDown(s), endpointForwards(s, server))
 	}
-	if s.isOverdue(server, s.record.Time.Time) {
+	if s.IsOverdue(server, s.record.Time.Time, s.now) {
 		p.waitFor(restoreSnapshot,
-			refusal.New(serverOverdueReason, "If Machine %s cannot start, correct the spec and delete that Machine to get a new one", server.Name),
+			refusal.New(machines.ServerOverdueReason, "If Machine %s cannot start, correct the spec and delete that Machine to get a new one", server.Name),
 			refusal.New(previousServersReason, "The restored server will not start while a different server responds at %s. %s. Then stop that server "+
 				"yourself, or let the operator delete the previous servers and their data: %s", k3s.EndpointOf(s.Cluster), saveFirst, howToDiscard))
 	}

@@ -19,6 +19,7 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
 	"github.com/capk3s/capk3s/controlplane/internal/k0smotron"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
@@ -145,14 +146,14 @@ func servedCAsKnown(s *scope) *refusal.Error {
 	if s.workload.CAsErr == nil {
 		return nil
 	}
-	return refusal.New(unreachableReason, "Failed to read the CAs of the restored server: %v", s.workload.CAsErr)
+	return refusal.New(workload.UnreachableReason, "Failed to read the CAs of the restored server: %v", s.workload.CAsErr)
 }
 
 // hasBootstrapData fails if the bootstrap provider reports that it cannot render a Machine's data yet.
 func hasBootstrapData(s *scope, machine string) *refusal.Error {
 	if config := s.Configs[machine]; config != nil {
 		if c := conditions.Get(config, bootstrapv1.DataSecretAvailableCondition); c != nil && c.Status == metav1.ConditionFalse {
-			return refusal.New(serverNotReadyReason, "Waiting for the bootstrap data of Machine %s: %s", machine, c.Message)
+			return refusal.New(machines.ServerNotReadyReason, "Waiting for the bootstrap data of Machine %s: %s", machine, c.Message)
 		}
 	}
 	return nil

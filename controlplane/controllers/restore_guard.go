@@ -160,12 +160,12 @@ func previousServersGone(s *scope) *refusal.Error {
 // heldServersGivenUp returns an error while a replacement may still recover a cluster of held servers with all its data.
 func heldServersGivenUp(s *scope) *refusal.Error {
 	replacement := s.Active().Oldest()
-	replacementOverdue := replacement != nil && s.isOverdue(replacement, replacement.CreationTimestamp.Time)
+	replacementOverdue := replacement != nil && s.IsOverdue(replacement, replacement.CreationTimestamp.Time, s.now)
 	dataGivenUp := s.discardsPreviousServers() || initialization.ReinitAllowed(s.ControlPlane)
 	if !s.onlyHeldServers() || dataGivenUp || replacementOverdue {
 		return nil
 	}
-	return refusal.New(heldServerReason, "Waiting for a replacement to join the deleted %s, which may still be running with the current data. "+
+	return refusal.New(machines.ServerHeldReason, "Waiting for a replacement to join the deleted %s, which may still be running with the current data. "+
 		"%s. To restore now and lose all data written since the snapshot, %s", text.Machines(s.unreachableHeld()), saveFirst, howToDiscard)
 }
 
@@ -185,14 +185,14 @@ func previousServersDown(s *scope) *refusal.Error {
 	if len(previous) == 0 || s.Machines[s.record.Machine] == nil || discards {
 		return nil
 	}
-	return refusal.New(heldServerReason, "The restored server does not start while K3s is running on the previous %s, which may have newer data "+
+	return refusal.New(machines.ServerHeldReason, "The restored server does not start while K3s is running on the previous %s, which may have newer data "+
 		"than the snapshot. The journal of k3s on Machine %s shows such a wait. To keep that data, remove spec.restore",
 		text.Machines(previous), s.record.Machine)
 }
 
 // restoredServerIsLate reports whether the restored server, which must exist, has had time to boot.
 func (s *scope) restoredServerIsLate() bool {
-	return s.restore.endpointSilent || s.isOverdue(s.Machines[s.record.Machine], s.record.Time.Time)
+	return s.restore.endpointSilent || s.IsOverdue(s.Machines[s.record.Machine], s.record.Time.Time, s.now)
 }
 
 // silentEndpointDelay is how long after the start of the restored server's boot a silent endpoint is reported.

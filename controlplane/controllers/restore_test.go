@@ -345,7 +345,7 @@ func TestReportRestore_ReportsProgress(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s, p := newLostCluster(1), plan{}
-			p.waitFor(restoreSnapshot, refusal.New(serverNotReadyReason, "it waits"))
+			p.waitFor(restoreSnapshot, refusal.New(machines.ServerNotReadyReason, "it waits"))
 			setRecord(t, s, &initialization.Record{Restore: tc.restore})
 			r := &Reconciler{Recorder: events.NewFakeRecorder(1)}
 			r.reportRestore(s, &p)

@@ -2,9 +2,6 @@ package controllers
 
 import (
 	"cmp"
-	"errors"
-	"net/http"
-	"time"
 
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -15,7 +12,6 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/initialization"
-	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
@@ -106,7 +102,7 @@ func othersReady(s *scope, machine *clusterv1.Machine, outdated collections.Mach
 			return cmp.Or(view.NoAlarm(), view.NoMemberFailing(), waitingForProvisioning(name))
 		case outdated.Has(machine) && !outdated.Has(other) && !view.NodeReady(other):
 			// A rollout waits for every up-to-date server, so that a broken spec cannot replace all working servers.
-			return cmp.Or(view.NoServerExiting(), refusal.New(serverNotReadyReason, "Waiting for the Node of the up-to-date Machine %s to become ready", name))
+			return cmp.Or(view.NoServerExiting(), refusal.New(machines.ServerNotReadyReason, "Waiting for the Node of the up-to-date Machine %s to become ready", name))
 		}
 	}
 	return anotherServerReady(s, machine)
@@ -170,27 +166,14 @@ func planReplacementOfHeldServers(s *scope, p *plan) {
 	case replacement == nil:
 		p.planCreate(s, scaleUp, machines.Creation{}, mayReplaceHeldServers...)
 	default:
-		p.waitFor(removeMember, refusal.New(serverNotReadyReason, "Waiting for Machine %s to join etcd and become reachable at the endpoint", replacement.Name))
-		if s.isOverdue(replacement, replacement.CreationTimestamp.Time) && !s.refusedByServer() {
+		p.waitFor(removeMember, refusal.New(machines.ServerNotReadyReason, "Waiting for Machine %s to join etcd and become reachable at the endpoint", replacement.Name))
+		if s.IsOverdue(replacement, replacement.CreationTimestamp.Time, s.now) && !s.workload.RefusedByServer() {
 			// Do not delete the new server automatically, because it may already be an etcd voter.
-			p.waitFor(removeMember, refusal.New(serverOverdueReason, "If Machine %s cannot join etcd, correct the cause and delete that Machine. "+
+			p.waitFor(removeMember, refusal.New(machines.ServerOverdueReason, "If Machine %s cannot join etcd, correct the cause and delete that Machine. "+
 				"The operator then creates a new Machine. For possible causes, see "+
 				"https://github.com/capk3s/capk3s/blob/main/docs/deletion.md#delete-all-servers", replacement.Name))
 		}
 	}
-}
-
-// isOverdue reports whether a server that was requested at the given time has had enough time to start. Provisioning can take most of
-// that time, so the boot has its own limit.
-func (s *scope) isOverdue(machine *clusterv1.Machine, requested time.Time) bool {
-	return s.now.Sub(requested) > etcd.JoinTimeout && s.now.Sub(s.BootStart(machine)) > etcd.BootTimeout
-}
-
-// refusedByServer reports whether a running server refused the last request. That does not show that any server is down. A status
-// from 500 on is not a refusal: K3s sends it while it starts or has no quorum.
-func (s *scope) refusedByServer() bool {
-	status, ok := errors.AsType[*k3s.StatusError](s.workload.MembersErr)
-	return ok && status.Code < http.StatusInternalServerError
 }
 
 // explainHeldServers tells the user why deleted Machines are kept running while the cluster is unreachable. The messages must not
@@ -200,9 +183,9 @@ func explainHeldServers(s *scope, p *plan) {
 	if len(held) == 0 {
 		return
 	}
-	p.waitFor(removeMember, refusal.New(heldServerReason, "Keeping %s running. The cluster is unreachable, but a deleted server "+
+	p.waitFor(removeMember, refusal.New(machines.ServerHeldReason, "Keeping %s running. The cluster is unreachable, but a deleted server "+
 		"may hold the cluster's data. Do not remove the pre-terminate hook or the finalizer", text.Machines(held)))
-	if others := s.Active().Filter(s.hasJoined); len(others) > 0 && !s.inGracePeriod() && !s.refusedByServer() {
+	if others := s.Active().Filter(s.hasJoined); len(others) > 0 && !s.inGracePeriod() && !s.workload.RefusedByServer() {
 		p.waitFor(removeMember, refusal.New(serverDownReason, "Check %s and start any server that is down. If it cannot be repaired, delete "+
 			"its Machine: the operator will keep that server running while it creates a replacement", text.Machines(others)))
 	}

@@ -149,9 +149,9 @@ func (p *plan) describeCluster(s *scope, in *rotation.Input) {
 	in.Unknown = membersMatchMachines(s)
 	in.Joining = noWorkerJoining(s)
 	if replaced := s.Machines.Filter(func(m *clusterv1.Machine) bool { return !m.DeletionTimestamp.IsZero() || s.Unhealthy().Has(m) }); len(replaced) > 0 {
-		in.Replacing = refusal.New(machineDeletingReason, "%s must be replaced first", text.Machines(replaced))
+		in.Replacing = refusal.New(machines.DeletingReason, "%s must be replaced first", text.Machines(replaced))
 	} else if len(s.Machines) == 0 {
-		in.Replacing = refusal.New(clusterLostReason, "the cluster has no servers")
+		in.Replacing = refusal.New(machines.ClusterLostReason, "the cluster has no servers")
 	}
 	heldAndUnreachable := s.onlyHeldServers() && !s.inGracePeriod()
 	in.Stranded = len(s.Machines) == 0 || heldAndUnreachable

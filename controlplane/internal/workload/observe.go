@@ -3,6 +3,7 @@ package workload
 import (
 	"context"
 	"errors"
+	"net/http"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -14,6 +15,10 @@ import (
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
+
+// UnreachableReason identifies a check that has failed because the workload cluster could not be read. It is not used as a condition
+// reason.
+const UnreachableReason = "ClusterUnreachable"
 
 // Query selects what [Observe] reads.
 type Query struct {
@@ -73,6 +78,13 @@ type Observation struct {
 	// LacksEndpointName is true if the servers' certificates are not valid for the control plane endpoint. New servers cannot
 	// join etcd in that case.
 	LacksEndpointName bool
+}
+
+// RefusedByServer reports whether a running server refused the request for the etcd member list. That does not show that any server
+// is down. A status from 500 on is not a refusal: K3s sends it while it starts or has no quorum.
+func (o *Observation) RefusedByServer() bool {
+	status, ok := errors.AsType[*k3s.StatusError](o.MembersErr)
+	return ok && status.Code < http.StatusInternalServerError
 }
 
 // Unreachable returns the observation of a cluster that could not be read.
