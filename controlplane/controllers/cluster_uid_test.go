@@ -40,7 +40,7 @@ func TestDecide_IdentifiesTheClusterByUID(t *testing.T) {
 	assert.NotEmpty(t, dataKept(s))
 
 	restoring := &plan{}
-	restoring.startRestore(s, initialization.Restore{Snapshot: "latest"})
+	restoring.record = s.restoreInput().NewRecord(initialization.Restore{Snapshot: "latest"})
 	assert.Equal(t, types.UID("a"), restoring.record.ClusterUID, "the UID is kept because the snapshot may be from a different cluster")
 
 	setAnnotation(s, controlplanev1.AllowInitAnnotation, "true")

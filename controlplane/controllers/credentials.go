@@ -14,6 +14,7 @@ import (
 
 	"github.com/capk3s/capk3s/controlplane/internal/credentials"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/controlplane/internal/restore"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
 	"github.com/capk3s/capk3s/internal/operation"
 	"github.com/capk3s/capk3s/internal/operation/inplace"
@@ -54,9 +55,9 @@ func (r *Reconciler) credentialsInput(s *scope) credentials.Input {
 		in.SnapshotTokenHash = s.catalog().Resolve(s.record.Restore.Snapshot).TokenHash
 	}
 	// OnlySecretsLeft makes the operator use the CA Secrets without verification, so only a deliberate restore request may set
-	// it. Ignore a request whose requestedAt is more than discardPeriod before the creation of the KThreesControlPlane. Such a
-	// request was probably left in a manifest by accident.
-	if requested := s.requestedRestore(); requested != nil && s.ControlPlane.CreationTimestamp.Sub(requested.RequestedAt.Time) <= discardPeriod {
+	// it. Ignore a request whose requestedAt is more than [restore.DiscardPeriod] before the creation of the KThreesControlPlane.
+	// Such a request was probably left in a manifest by accident.
+	if requested := s.requestedRestore(); requested != nil && s.ControlPlane.CreationTimestamp.Sub(requested.RequestedAt.Time) <= restore.DiscardPeriod {
 		in.OnlySecretsLeft = len(s.Machines) == 0 && len(s.record.Certificates) == 0
 	}
 	return in

@@ -7,6 +7,7 @@
 //	controller.go      the steps of a reconcile
 //	watches.go         the events that start a reconcile
 //	snapshot_watch.go  starts a reconcile only if announced snapshots have changed
+//	resync.go          skips a resync of the cache if a periodic reconcile follows
 //	state.go           the state that is kept in memory for each cluster
 //
 //	scope.go           reads the management cluster
@@ -14,12 +15,14 @@
 //	server_address.go  selects the address at which a server is probed
 //	etcd_health.go     probes the etcd members
 //	credentials.go     reconciles the token, the CAs and the kubeconfig, and plans CA rotations
+//	expiry.go          finds the Machines whose certificates expire soon
 //	spec_check.go      validates the spec
 //
 //	plan.go            the plan, and the order of the planners
 //	waits.go           blocked changes, and which of them get a warning
 //	preflight.go       the checks that must pass before a change
 //	successor.go       the checks that a server can be replaced before it is deleted
+//	local_volumes.go   keeps a server with protected local volumes, and exports the controller for workers
 //	failed_server.go   finds a new server whose K3s cannot start
 //	operations.go      how far each operation has come, for the table in internal/operation
 //	gate.go            protects the etcd quorum, and requires a snapshot before a rollout
@@ -27,9 +30,9 @@
 //	scale.go           plans scaling and the steps of a rollout
 //	rollout.go         finds outdated Machines, and checks version changes
 //	etcd_removal.go    plans the removal of etcd members
+//	hand_over.go       moves the virtual IP away from a server before its etcd member is removed
 //	remediation.go     plans the replacement of unhealthy Machines
-//	restore.go         plans a restore from a snapshot
-//	restore_checks.go  verifies a restore before it starts, and explains a silent endpoint
+//	restore.go         reads the facts for package restore, and adds its step to the plan
 //	token_rotation.go  connects the token rotation to the Machines and to the other changes
 //	in_place.go        plans in-place updates, and orders them with the other changes
 //	in_place_io.go     reads, writes and reports for an in-place update

@@ -11,6 +11,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
+	"github.com/capk3s/capk3s/controlplane/internal/restore"
 )
 
 func TestDecide_ReplacesHeldServersWithoutTheEndpoint(t *testing.T) {
@@ -92,7 +93,7 @@ func TestDecide_ReplacesHeldServersBeforeItRestores(t *testing.T) {
 
 func TestDecide_RestoresOverHeldServersWithARecentDiscardCurrentData(t *testing.T) {
 	s := newHeldCluster()
-	requestRestore(s, testTime.Add(-2*discardPeriod))
+	requestRestore(s, testTime.Add(-2*restore.DiscardPeriod))
 	s.ControlPlane.Spec.Restore.DiscardCurrentData = new(true)
 	assert.False(t, cmp.Or(decide(s).record, s.record).Restores(), "the request may be left over in a manifest")
 

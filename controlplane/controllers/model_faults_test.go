@@ -13,6 +13,7 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/controlplane/internal/restore"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -328,7 +329,7 @@ func (m *model) followAdvice() {
 		}
 	}
 	if slices.ContainsFunc(m.servers, func(s *modelServer) bool { return s.abandoned }) && !m.hasQuorum() &&
-		advises(previousServersReason, "spec.restore.discardCurrentData") {
+		advises(restore.PreviousServersReason, "spec.restore.discardCurrentData") {
 		if i := slices.IndexFunc(m.servers, m.responds); i >= 0 {
 			m.logf("the user stops %s, which still responds without the abandoned servers", m.servers[i].name)
 			m.servers[i].lostAt = m.now

@@ -83,7 +83,7 @@ func TestNetwork_ExistingClustersKeepTheirRanges(t *testing.T) {
 
 			if tc.record != nil && tc.record.Served {
 				p := plan{}
-				p.startRestore(s, initialization.Restore{})
+				p.record = s.restoreInput().NewRecord(initialization.Restore{})
 				assert.Equal(t, tc.want, p.record.Network)
 			}
 		})

@@ -12,6 +12,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/restore"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/snapshot"
@@ -20,7 +21,7 @@ import (
 // newDiscardingCluster returns a scope with three running servers and a request to discard them that passes every check.
 func newDiscardingCluster() *scope {
 	s := newLostCluster(3)
-	s.restore.endpointResponds, s.restore.bucket.Found = true, true
+	s.restore.EndpointResponds, s.restore.Bucket.Found = true, true
 	s.ControlPlane.Spec.Restore.Snapshot, s.ControlPlane.Spec.Restore.DiscardCurrentData = controlplanev1.LatestSnapshot, new(true)
 	s.ControlPlane.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.S3.Bucket = "b"
 	s.tokenHashes = []string{k3s.TokenHash("secret"), k3s.TokenHash("previous")}
@@ -31,7 +32,7 @@ func newDiscardingCluster() *scope {
 func TestDecide_VerifiesRestoreBeforeDeletingServers(t *testing.T) {
 	labelled := func(token string, ignore bool) func(*scope) {
 		return func(s *scope) {
-			s.snapshots[0].TokenHash, s.restore.bucket.TokenHash = "", k3s.TokenHash(token)
+			s.snapshots[0].TokenHash, s.restore.Bucket.TokenHash = "", k3s.TokenHash(token)
 			s.ControlPlane.Spec.Restore.IgnoreTokenHash = &ignore
 		}
 	}
@@ -40,21 +41,21 @@ func TestDecide_VerifiesRestoreBeforeDeletingServers(t *testing.T) {
 		refused, waits string
 	}{
 		"everything passes":        {change: func(*scope) {}},
-		"pruned":                   {change: func(s *scope) { s.restore.bucket.Found = false }, refused: "does not exist at s3://b/s1"},
+		"pruned":                   {change: func(s *scope) { s.restore.Bucket.Found = false }, refused: "does not exist at s3://b/s1"},
 		"no token hash":            {change: func(s *scope) { s.snapshots[0].TokenHash = "" }, refused: "different cluster"},
 		"foreign token":            {change: labelled("foreign", false), refused: "different cluster"},
 		"foreign token, override":  {change: labelled("foreign", true), refused: "different cluster"},
 		"previous token":           {change: labelled("previous", false), refused: "ignoreTokenHash"},
 		"previous token, override": {change: labelled("previous", true)},
 		"a minor version skipped":  {change: func(s *scope) { s.ControlPlane.Spec.Version = "v1.99.0+k3s1" }, refused: "spec.version"},
-		"listing fails":            {change: func(s *scope) { s.restore.err = errors.New("timeout") }, waits: "Waiting to verify"},
+		"listing fails":            {change: func(s *scope) { s.restore.VerifyErr = errors.New("timeout") }, waits: "Waiting to verify"},
 		"listing keeps failing": {
-			change:  func(s *scope) { s.restore.err, s.now = errors.New("timeout"), s.now.Add(2*time.Minute) },
+			change:  func(s *scope) { s.restore.VerifyErr, s.now = errors.New("timeout"), s.now.Add(2*time.Minute) },
 			refused: "could not be verified: timeout",
 		},
 		"pruned, and hooks hold Machines that the user deleted": {
 			change: func(s *scope) {
-				s.restore.bucket.Found = false
+				s.restore.Bucket.Found = false
 				for name := range s.Machines {
 					markDeleting(s, name)
 				}
@@ -88,13 +89,13 @@ func TestDecide_FinishesDeletionAndRestoresTheVerifiedSnapshot(t *testing.T) {
 	setRecord(t, s, decide(s).record)
 	markDeleting(s, "m0")
 	delete(s.Machines["m0"].Annotations, controlplanev1.PreTerminateHookAnnotation)
-	s.restore = restoreFacts{endpointResponds: true}
+	s.restore = restore.Facts{EndpointResponds: true}
 	s.snapshots = append([]snapshot.Snapshot{{Name: "unverified", Location: "s3://b/unverified"}}, s.snapshots...)
 	p := decide(s)
 	assert.Len(t, p.discard, 3)
 	assert.Nil(t, p.record)
 
-	s.restore.endpointResponds, s.Machines = false, nil
+	s.restore.EndpointResponds, s.Machines = false, nil
 	p = decide(s)
 	require.NotNil(t, p.record)
 	assert.Equal(t, "s1", p.record.Restore.Snapshot)
@@ -103,7 +104,7 @@ func TestDecide_FinishesDeletionAndRestoresTheVerifiedSnapshot(t *testing.T) {
 
 func TestDecide_RestoreOfLostClusterWaitsForItsSecrets(t *testing.T) {
 	s := newLostCluster(1)
-	s.restore.specProblem = errors.New("referenced Secret s3 does not exist")
+	s.restore.SpecProblem = errors.New("referenced Secret s3 does not exist")
 	p := decide(s)
 	assert.Nil(t, p.record)
 	assert.Contains(t, waitMessages(p), "Secret s3 does not exist")

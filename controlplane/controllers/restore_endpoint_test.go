@@ -42,7 +42,7 @@ func TestRestoredCondition_ExplainsASilentEndpoint(t *testing.T) {
 		"the boot has just begun":          {change: func(s *scope) { startBoot(s.Machines["mr"], s.now.Add(-time.Minute)) }},
 		"the server has no bootstrap data": {change: func(s *scope) { withoutData(s.Machines["mr"]) }},
 		"a server responds":                {change: func(s *scope) { s.remote = probedEndpoint{} }},
-		"no lost Machine exists":           {change: func(s *scope) { s.Machines = s.Machines.Difference(s.previousMachines()) }},
+		"no lost Machine exists":           {change: func(s *scope) { s.Machines = s.Machines.Difference(s.restoreState().PreviousMachines()) }},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newRestoringCluster(t)

@@ -13,13 +13,22 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
 	"github.com/capk3s/capk3s/controlplane/internal/hostpool"
+	"github.com/capk3s/capk3s/controlplane/internal/restore"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
+// These are parts of the messages of package restore.
+const (
+	saveFirst = "Save the data of the previous servers before you discard them: " +
+		"https://github.com/capk3s/capk3s/blob/main/docs/restore.md#save-a-servers-data"
+	trialNeedsBucket = "A previous server still responds, so all servers must be deleted after a trial restore. That would delete every copy " +
+		"of a snapshot file. Restore a snapshot from the S3 bucket, or stop K3s on the previous servers"
+)
+
 func stayConnected(s *scope) {
-	s.restore.connected, s.workload.NodesErr = true, nil
+	s.restore.Connected, s.workload.NodesErr = true, nil
 	s.now = s.now.Add(s.grace.restore)
 }
 
@@ -39,7 +48,7 @@ func TestDecide_DeletesAConnectedServerOnlyAfterATrial(t *testing.T) {
 	for name, connect := range map[string]func(*scope){
 		"the operator": stayConnected,
 		"the operator, after a failed attempt": func(s *scope) {
-			s.restore.connected = true
+			s.restore.Connected = true
 			s.now = s.now.Add(s.grace.restore)
 			setRecord(t, s, &initialization.Record{Machine: "failed", Abandoned: true, Restore: &initialization.Restore{}})
 		},
@@ -66,9 +75,9 @@ func TestDecide_DeletesAConnectedServerOnlyAfterATrial(t *testing.T) {
 
 			clear(s.Machines)
 			loseAPI(s)
-			s.restore.connected, s.unreachableSince = false, s.now
+			s.restore.Connected, s.unreachableSince = false, s.now
 			assert.Nil(t, decide(s).record, "the clients need an outage")
-			s.now = s.now.Add(2 * discardPeriod)
+			s.now = s.now.Add(2 * restore.DiscardPeriod)
 			record()
 			assert.False(t, s.record.Restore.Trial)
 			assert.NotEqual(t, trial.Name, decide(s).create.Name)
@@ -105,7 +114,7 @@ func TestDecide_RollbackAcceptsItsSpecAfterDeletingTheServers(t *testing.T) {
 		require.NotNil(t, p.record)
 		setRecord(t, s, p.record)
 		clear(s.Machines)
-		s.restore.endpointResponds = false
+		s.restore.EndpointResponds = false
 		conditions.Set(s.ControlPlane, specValidCondition(s, nil))
 		require.Nil(t, specAccepted(s))
 	}
@@ -121,7 +130,7 @@ func TestDecide_EndsATrialOnlyIfTheFinalServerCanBeCreated(t *testing.T) {
 		"the template": func(s *scope) { s.Template = nil },
 		"the token":    func(s *scope) { s.credentials.Token = nil },
 		"the CAs":      func(s *scope) { s.credentials.Certificates = nil },
-		"a Secret":     func(s *scope) { s.restore.specProblem = assert.AnError },
+		"a Secret":     func(s *scope) { s.restore.SpecProblem = assert.AnError },
 		"the room":     func(s *scope) { s.dataSize.restored = "too large" },
 		"the hosts":    func(s *scope) { s.hosts = &hostpool.Pool{} },
 	} {

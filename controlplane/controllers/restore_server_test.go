@@ -92,7 +92,7 @@ func TestDecide_CancelsRestoreOnlyAtTheUsersRequest(t *testing.T) {
 		}, false},
 		"spec.restore is removed, and no previous Machine exists": {func(s *scope) {
 			s.ControlPlane.Spec.Restore = controlplanev1.RestoreSpec{}
-			s.Machines = s.Machines.Difference(s.previousMachines())
+			s.Machines = s.Machines.Difference(s.restoreState().PreviousMachines())
 		}, false},
 		"spec.restore is removed while the server may wait for a previous one": {func(s *scope) { s.ControlPlane.Spec.Restore = controlplanev1.RestoreSpec{} }, true},
 		"spec.restore is removed, and allow-init is set": {func(s *scope) {
@@ -100,11 +100,11 @@ func TestDecide_CancelsRestoreOnlyAtTheUsersRequest(t *testing.T) {
 			s.ControlPlane.Annotations[controlplanev1.AllowInitAnnotation] = "true"
 		}, true},
 		"a previous server responds without quorum": {func(s *scope) {
-			s.restore.endpointResponds = true
+			s.restore.EndpointResponds = true
 			requestRestore(s, testTime.Add(time.Minute))
 		}, false},
 		"a previous server responds without quorum, and discardCurrentData is set": {func(s *scope) {
-			s.restore.endpointResponds = true
+			s.restore.EndpointResponds = true
 			requestRestore(s, testTime.Add(time.Minute))
 			s.ControlPlane.Spec.Restore.DiscardCurrentData = ptr.To(true)
 		}, true},

@@ -140,7 +140,7 @@ func TestDecide_RestoresOnlyWhenPreconditionsHold(t *testing.T) {
 		s.ControlPlane.Spec.Restore.Snapshot = "snapshot-1"
 		s.ControlPlane.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.S3.Bucket = "b"
 		s.snapshots = []snapshot.Snapshot{{Name: "snapshot-1", Location: "s3://b/snapshot-1", TokenHash: k3s.TokenHash("secret")}}
-		s.restore.bucket.Found = true
+		s.restore.Bucket.Found = true
 	}
 	for name, tc := range map[string]struct {
 		change  func(*scope)
@@ -149,22 +149,22 @@ func TestDecide_RestoresOnlyWhenPreconditionsHold(t *testing.T) {
 		waits   string
 	}{
 		"the servers respond": {
-			change: func(s *scope) { s.restore.endpointResponds = true }, refused: "set spec.restore.discardCurrentData to true",
+			change: func(s *scope) { s.restore.EndpointResponds = true }, refused: "set spec.restore.discardCurrentData to true",
 		},
 		"discard running servers": {
-			change: func(s *scope) { s.restore.endpointResponds = true; discard(s) }, discard: 3, waits: "the previous servers to be deleted",
+			change: func(s *scope) { s.restore.EndpointResponds = true; discard(s) }, discard: 3, waits: "the previous servers to be deleted",
 		},
 		"discard for an unknown snapshot": {
 			change: func(s *scope) {
-				s.restore.endpointResponds = true
+				s.restore.EndpointResponds = true
 				discard(s)
-				s.ControlPlane.Spec.Restore.Snapshot, s.restore.bucket.Found = "snapshot-2", false
+				s.ControlPlane.Spec.Restore.Snapshot, s.restore.Bucket.Found = "snapshot-2", false
 			},
 			refused: "clusterctl k3s snapshots c1 -n ns",
 		},
 		"discard for a file that may be on a discarded server": {
 			change: func(s *scope) {
-				s.restore.endpointResponds = true
+				s.restore.EndpointResponds = true
 				discard(s)
 				s.ControlPlane.Spec.Restore.Snapshot = "/var/lib/rancher/k3s/server/db/snapshots/snapshot-1"
 			},
@@ -172,7 +172,7 @@ func TestDecide_RestoresOnlyWhenPreconditionsHold(t *testing.T) {
 		},
 		"discard requested before the object was created": {
 			change: func(s *scope) {
-				s.restore.endpointResponds = true
+				s.restore.EndpointResponds = true
 				discard(s)
 				s.ControlPlane.CreationTimestamp = metav1.NewTime(testTime.Add(time.Minute))
 			},
@@ -180,7 +180,7 @@ func TestDecide_RestoresOnlyWhenPreconditionsHold(t *testing.T) {
 		},
 		"discard requested yesterday": {
 			change: func(s *scope) {
-				s.restore.endpointResponds = true
+				s.restore.EndpointResponds = true
 				discard(s)
 				s.ControlPlane.Spec.Restore.RequestedAt = metav1.NewTime(testTime.AddDate(0, 0, -1))
 			},
@@ -188,7 +188,7 @@ func TestDecide_RestoresOnlyWhenPreconditionsHold(t *testing.T) {
 		},
 		"discard has been in progress for hours": {
 			change: func(s *scope) {
-				s.restore.endpointResponds = true
+				s.restore.EndpointResponds = true
 				discard(s)
 				s.ControlPlane.Spec.Restore.RequestedAt = metav1.NewTime(testTime.Add(-2 * time.Hour))
 				for name := range s.Machines {
@@ -198,17 +198,17 @@ func TestDecide_RestoresOnlyWhenPreconditionsHold(t *testing.T) {
 			discard: 3, waits: "the previous servers to be deleted",
 		},
 		"a server without a Machine responds": {
-			change: func(s *scope) { s.restore.endpointResponds = true; s.Machines = nil }, refused: "has no Machines",
+			change: func(s *scope) { s.restore.EndpointResponds = true; s.Machines = nil }, refused: "has no Machines",
 		},
 		"a discarded server still responds after its Machine is deleted": {
-			change: func(s *scope) { s.restore.endpointResponds = true; discard(s); s.Machines = nil }, waits: "the previous servers to be deleted",
+			change: func(s *scope) { s.restore.EndpointResponds = true; discard(s); s.Machines = nil }, waits: "the previous servers to be deleted",
 		},
 		"discard without a token": {
-			change: func(s *scope) { s.restore.endpointResponds = true; discard(s); s.credentials.Token = nil }, refused: controlplanev1.TokenAvailableCondition,
+			change: func(s *scope) { s.restore.EndpointResponds = true; discard(s); s.credentials.Token = nil }, refused: controlplanev1.TokenAvailableCondition,
 		},
 		"discard requested for a future time": {
 			change: func(s *scope) {
-				s.restore.endpointResponds = true
+				s.restore.EndpointResponds = true
 				discard(s)
 				s.ControlPlane.Spec.Restore.RequestedAt = metav1.NewTime(testTime.Add(8 * time.Hour))
 			},
@@ -218,7 +218,7 @@ func TestDecide_RestoresOnlyWhenPreconditionsHold(t *testing.T) {
 			change: func(s *scope) { s.unreachableSince = testTime.Add(-time.Second) }, waits: "connections",
 		},
 		"a connection is still open": {
-			change: func(s *scope) { s.restore.connected = true }, waits: "connections",
+			change: func(s *scope) { s.restore.Connected = true }, waits: "connections",
 		},
 		"the token is lost": {
 			change: func(s *scope) {
@@ -250,7 +250,7 @@ func TestDecide_RestoresOnlyWhenPreconditionsHold(t *testing.T) {
 			assert.Equal(t, initialization.RestoreRefused, p.record.Restore.Result)
 			assert.Contains(t, p.record.Restore.Message, tc.refused)
 			setRecord(t, s, p.record)
-			s.restore.endpointResponds = false
+			s.restore.EndpointResponds = false
 			s.now = s.now.AddDate(0, 3, 0)
 			assert.Nil(t, decide(s).record, "a rejected request is not carried out months later")
 		})

@@ -14,6 +14,7 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/hostpool"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/records"
+	"github.com/capk3s/capk3s/controlplane/internal/restore"
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
 	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
@@ -73,7 +74,7 @@ type scope struct {
 	// proxy is the value of spec.proxyURLFrom.
 	proxy    credentials.Proxy
 	workload workload.Observation
-	restore  restoreFacts
+	restore  restore.Facts
 	rotation rotationFacts
 	inPlace  inPlaceFacts
 

@@ -12,6 +12,7 @@ import (
 	"github.com/capk3s/capk3s/bootstrap/rendered"
 	"github.com/capk3s/capk3s/controlplane/internal/hostpool"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/controlplane/internal/restore"
 	"github.com/capk3s/capk3s/internal/spec/k3srelease"
 	"github.com/capk3s/capk3s/internal/spec/speccheck"
 	"github.com/capk3s/capk3s/internal/token/tokenprobe"
@@ -20,17 +21,14 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// Before a rollout or a restore deletes a working server, the checks in this file verify that its successor can be created. They do not
-// apply to a remediation, or to a Machine that the user has deleted. A check that cannot be made passes.
+// Before a rollout deletes a working server, the checks in this file verify that its successor can be created. A restore uses some of
+// them too. They do not apply to a remediation, or to a Machine that the user has deleted. A check that cannot be made passes.
 
 // mayCreateSuccessor lists the checks for a server that joins the cluster after its predecessor was deleted. [plan.hostAvailable]
 // follows them.
 var mayCreateSuccessor = []check{
 	tokenAvailable, tokenOpensDatastore, certificatesAvailable, endpointInCertificates, templateExists, specValid, upgradePathSafe, joiningDataFits,
 }
-
-// mayCreateRestoredSuccessor lists the same for a server that restores a snapshot. It needs the snapshot's token, not the datastore's.
-var mayCreateRestoredSuccessor = []check{tokenExists, certificatesAvailable, templateExists, specRenders, restoredDataFits}
 
 // tokenOpensDatastore fails after "k3s token rotate" on a server. The running servers then still accept the previous token, but no
 // server can start with it.
@@ -92,19 +90,15 @@ func dataFits(problem string) *refusal.Error {
 // hostAvailable returns an error unless the successor of the given Machines can get an existing host, which is one of theirs or a
 // free one. It may add a request for a login to the plan, so call it after the other checks have passed.
 func (p *plan) hostAvailable(s *scope, replaced collections.Machines) *refusal.Error {
-	return p.requestLogins(s.hosts.ForSuccessor(s.hostsOf(replaced)))
-}
-
-// hostsReachable returns an error unless a restore can erase the existing hosts of all working servers. Such a server would
-// otherwise keep running without a Machine. It may add requests for logins to the plan.
-func (p *plan) hostsReachable(s *scope) *refusal.Error {
-	return p.requestLogins(s.hosts.ForCleanup(s.hostsOf(s.Machines.Filter(s.etcd().NodeReady))))
+	verdict := s.hosts.ForSuccessor(s.hostsOf(replaced))
+	p.requestLogins(verdict)
+	return verdict.Err
 }
 
 // readHosts reads the existing hosts if a check may need them. It bypasses the cache, so that a reconcile sees its predecessor's
 // requests, and other clusters need no watch.
 func (r *Reconciler) readHosts(ctx context.Context, s *scope) {
-	if s.requestedRestore() == nil && !s.inTrial() && !s.deletesBeforeCreating() {
+	if s.requestedRestore() == nil && !restore.InTrial(s.record) && !s.deletesBeforeCreating() {
 		return
 	}
 	var err error
@@ -129,7 +123,8 @@ func (s *scope) hostsOf(servers collections.Machines) (hosts []string) {
 	return hosts
 }
 
-func (p *plan) requestLogins(verdict hostpool.Verdict) *refusal.Error {
+// requestLogins plans the logins that a check of existing hosts needs, and requeues the plan unless the check has passed.
+func (p *plan) requestLogins(verdict hostpool.Verdict) {
 	for _, host := range verdict.Logins {
 		if !slices.Contains(p.logins, host) {
 			p.logins = append(p.logins, host)
@@ -142,7 +137,6 @@ func (p *plan) requestLogins(verdict hostpool.Verdict) *refusal.Error {
 	default:
 		p.requeue(slowPoll)
 	}
-	return verdict.Err
 }
 
 // loginPoll is the interval for reading the result of a login, because the hosts are not watched.

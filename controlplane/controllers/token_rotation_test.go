@@ -143,7 +143,7 @@ func TestCertificatesInput_PostponesACARotationDuringATokenRotation(t *testing.T
 func TestReportToken_KeepsTheAgeThroughAMoveAndARestore(t *testing.T) {
 	s, p, created := rotatingScope(""), plan{}, metav1.NewTime(testTime.AddDate(-1, 0, 0))
 	s.record.Time, s.Cluster.CreationTimestamp = created, metav1.NewTime(testTime)
-	p.startRestore(s, initialization.Restore{})
+	p.record = s.restoreInput().NewRecord(initialization.Restore{})
 	s.record = p.record
 	reportToken(s, &p)
 	assert.Equal(t, created, s.ControlPlane.Status.Token.CreatedAt)

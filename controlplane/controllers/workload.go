@@ -14,6 +14,7 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
+	"github.com/capk3s/capk3s/controlplane/internal/restore"
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
 	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
@@ -47,7 +48,7 @@ func (r *Reconciler) remote(s *scope) workload.Cluster {
 // readWorkload reads the workload cluster into the scope. It returns no error, because an unreachable cluster is normal.
 func (r *Reconciler) readWorkload(ctx context.Context, s *scope) {
 	hasEndpoint := s.Cluster.Spec.ControlPlaneEndpoint.IsValid()
-	checksRestore := s.requestedRestore() != nil || s.inTrial()
+	checksRestore := s.requestedRestore() != nil || restore.InTrial(s.record)
 	if hasEndpoint && checksRestore {
 		r.readRestoreFacts(ctx, s)
 	}
@@ -58,11 +59,11 @@ func (r *Reconciler) readWorkload(ctx context.Context, s *scope) {
 		s.workload = workload.Unreachable(errNoServerYet)
 	}
 	// After a trial, the previous servers run until their Machines are gone.
-	serversRun := s.trialPassed() && len(s.Machines) > 0
+	serversRun := restore.PhaseOf(s.record) == restore.EndingTrial && len(s.Machines) > 0
 	switch since := &s.memory.unreachableSince; {
 	case s.workload.NodesErr == nil && membersKnown(s) == nil:
 		*since = time.Time{}
-	case since.IsZero(), s.restore.endpointResponds, serversRun:
+	case since.IsZero(), s.restore.EndpointResponds, serversRun:
 		// The restore grace period measures how long the servers have been continuously unreachable, so restart it whenever the
 		// endpoint responds.
 		*since = s.now
@@ -91,7 +92,7 @@ func (r *Reconciler) observe(ctx context.Context, s *scope) {
 	if s.record.Restores() {
 		var nodes []corev1.Node
 		if nodes, w.NodesErr = s.remote.AllNodes(ctx); w.NodesErr == nil {
-			s.restore.staleWorkers, w.NodesErr = s.StaleWorkerNodes(ctx, r.Client, nodes)
+			s.restore.StaleWorkers, w.NodesErr = s.StaleWorkerNodes(ctx, r.Client, nodes)
 		}
 	}
 }
