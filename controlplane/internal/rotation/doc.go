@@ -8,8 +8,10 @@
 //	record.go   the durable state of a rotation
 //	secrets.go  makes the token Secret match the record
 //	servers.go  reads the servers, and runs steps on them
+//	steps.go    the idempotent steps, and their results
 //	plan.go     decides whether a rotation starts, waits or is canceled
 //	phases.go   plans the steps of each phase
+//	waits.go    the reasons why a phase waits
 //	restore.go  selects the token for a snapshot restore
 //
 // Each phase is recorded before its steps run. Steps are idempotent and their results are kept only in memory, so a restarted
