@@ -36,7 +36,8 @@ func isDataSecretOf(secret *corev1.Secret, config *bootstrapv1.KThreesConfig, cl
 		return false
 	}
 	_, marked := secret.Labels[bootstrapv1.DataSecretLabel]
-	return util.IsControlledBy(secret, config, kind.GroupKind()) || marked && metav1.GetControllerOf(secret) == nil
+	orphanedDataSecret := marked && metav1.GetControllerOf(secret) == nil
+	return util.IsControlledBy(secret, config, kind.GroupKind()) || orphanedDataSecret
 }
 
 func foreignSecretRefusal(secret *corev1.Secret) *refusal.Error {

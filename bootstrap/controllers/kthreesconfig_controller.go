@@ -91,7 +91,8 @@ func (r *Reconciler) read(ctx context.Context, key client.ObjectKey) (*scope, er
 		return nil, client.IgnoreNotFound(err)
 	}
 	// Check the watch filter label again. Events from Machines, Clusters and Secrets bypass the KThreesConfig predicate.
-	if !config.DeletionTimestamp.IsZero() || r.WatchFilterValue != "" && !labels.HasWatchLabel(config, r.WatchFilterValue) {
+	filteredOut := r.WatchFilterValue != "" && !labels.HasWatchLabel(config, r.WatchFilterValue)
+	if !config.DeletionTimestamp.IsZero() || filteredOut {
 		return nil, nil
 	}
 	owner, err := findOwner(ctx, r.Client, config)

@@ -31,6 +31,8 @@ type scope struct {
 // dataIsFinal reports whether the bootstrap data has already been made available to a Machine. From then on, the data must not be
 // regenerated, because the machine may have booted with it.
 func (s *scope) dataIsFinal() bool {
-	return s.owner.kind == machineKind &&
-		(s.owner.dataSecretName != "" || (s.config.Status.DataSecretName != "" && s.secret != nil))
+	referencedByOwner := s.owner.dataSecretName != ""
+	publishedInStatus := s.config.Status.DataSecretName != "" && s.secret != nil
+	available := referencedByOwner || publishedInStatus
+	return s.owner.kind == machineKind && available
 }

@@ -122,7 +122,8 @@ func (p *plan) planNextUpdate(s *scope) {
 		p.blockUpdate(required)
 		return
 	}
-	needsGate := machine != nil || !strategy.ReplacesMachines() && s.caRotationDue()
+	rotatesCAsInPlace := !strategy.ReplacesMachines() && s.caRotationDue()
+	needsGate := machine != nil || rotatesCAsInPlace
 	if needsGate && !s.inPlace.enabled {
 		p.blockUpdate(refusal.New(controlplanev1.InPlaceUpdatesDisabledReason, "The servers are not updated, because the feature gate InPlaceUpdates "+
 			"is disabled. Enable it in the control plane provider, or set spec.rollout.strategy.type to RollingUpdate"))

@@ -76,7 +76,8 @@ var errInvalidRecord = errors.New("annotation " + controlplanev1.InitializedAnno
 func (r *Record) GaveUp(machine *clusterv1.Machine) bool {
 	// Abandoned records only the decision to replace the Machine, so also check that the deletion has started. If the operator
 	// stopped between that decision and the deletion, the Machine can still initialize the cluster.
-	return r.Abandoned && !r.Served && (machine == nil || !machine.DeletionTimestamp.IsZero())
+	deletionStarted := machine == nil || !machine.DeletionTimestamp.IsZero()
+	return r.Abandoned && !r.Served && deletionStarted
 }
 
 // Decode returns the initialization record of a control plane of any kind, or nil if the annotation is not set. For a

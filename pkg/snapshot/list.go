@@ -103,7 +103,9 @@ func (f *file) snapshot() (Snapshot, bool) {
 	}
 	// Treat a snapshot with very long fields as unusable, because snapshots are listed in an annotation, which has a size limit.
 	const maxLength = 4096
-	return s, f.Status.ReadyToUse && (s.TokenHash != "" || !s.InBucket()) && len(s.Name)+len(s.Location)+len(s.Node)+len(s.TokenHash) <= maxLength
+	fitsAnnotation := len(s.Name)+len(s.Location)+len(s.Node)+len(s.TokenHash) <= maxLength
+	savedByK3s := s.TokenHash != "" || !s.InBucket()
+	return s, f.Status.ReadyToUse && savedByK3s && fitsAnnotation
 }
 
 // NewestFirst is a comparison function that sorts snapshots by descending creation time, then by name.

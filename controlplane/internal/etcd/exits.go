@@ -39,7 +39,8 @@ func (v *View) NeverWorked(machine *clusterv1.Machine) bool {
 		return v.NeverHadNode(machine) && !memberRemoved
 	}
 	recorded := metav1.HasAnnotation(machine.ObjectMeta, controlplanev1.FailedStartAnnotation)
-	return !v.IsEstablished(machine) && (recorded || reportedOnlyAtStart(node))
+	failedAtStart := recorded || reportedOnlyAtStart(node)
+	return !v.IsEstablished(machine) && failedAtStart
 }
 
 // reportedOnlyAtStart reports whether a Node's Ready condition was last written within startPeriod of the Node's creation.
