@@ -12,6 +12,8 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/controlplane/internal/restore"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -322,12 +324,12 @@ func (m *model) followAdvice() {
 	m.followUpdateAdvice()
 	advises := m.controller.advises
 	for _, s := range m.servers {
-		if s.isActive() && (!s.lostAt.IsZero() || s.defect != "") && m.isRestoring() && advises(serverOverdueReason, s.name) {
+		if s.isActive() && (!s.lostAt.IsZero() || s.defect != "") && m.isRestoring() && advises(machines.ServerOverdueReason, s.name) {
 			m.deleteByUser(s)
 		}
 	}
 	if slices.ContainsFunc(m.servers, func(s *modelServer) bool { return s.abandoned }) && !m.hasQuorum() &&
-		advises(previousServersReason, "spec.restore.discardCurrentData") {
+		advises(restore.PreviousServersReason, "spec.restore.discardCurrentData") {
 		if i := slices.IndexFunc(m.servers, m.responds); i >= 0 {
 			m.logf("the user stops %s, which still responds without the abandoned servers", m.servers[i].name)
 			m.servers[i].lostAt = m.now
@@ -340,7 +342,7 @@ func (m *model) followAdvice() {
 			s.node.deleting = true
 		}
 	}
-	if m.served || m.anyServer() != nil || !advises(clusterLostReason, controlplanev1.AllowInitAnnotation) {
+	if m.served || m.anyServer() != nil || !advises(machines.ClusterLostReason, controlplanev1.AllowInitAnnotation) {
 		return
 	}
 	m.logf("the user allows the control plane to initialize the cluster again")
