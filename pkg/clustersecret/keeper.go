@@ -172,8 +172,10 @@ func (k *Keeper) Check(secret *corev1.Secret) error {
 	// Detect a Secret that is left over from a deleted cluster by its controller's kind and UID. The controller's name is not
 	// compared, because with a ClusterClass a recreated cluster gets a different control plane name.
 	owner, controller := k.EffectiveOwner(), metav1.GetControllerOf(secret)
-	if !k.Initialized && IsMarked(secret) && controller != nil && (isK3sControlPlane(*controller) || groupKind(*controller) == owner.Kind.GroupKind()) &&
-		controller.UID != owner.Object.GetUID() {
+	ofK3sControlPlane := controller != nil && isK3sControlPlane(*controller)
+	ofOwnersKind := controller != nil && groupKind(*controller) == owner.Kind.GroupKind()
+	ofControlPlane := ofK3sControlPlane || ofOwnersKind
+	if !k.Initialized && IsMarked(secret) && ofControlPlane && controller.UID != owner.Object.GetUID() {
 		message := fmt.Sprintf("Waiting for the garbage collector to delete Secret %s, which belonged to a deleted cluster with the same name", secret.Name)
 		if !owner.Matches(*controller) {
 			message = fmt.Sprintf("Secret %s belongs to %s %s, which is not the control plane of this Cluster. "+

@@ -25,7 +25,8 @@ func HoldsOlderProvidersData(secret *corev1.Secret) bool {
 				Data map[string]any `json:"f:data"`
 			}
 			known := entry.FieldsV1 != nil && json.Unmarshal(entry.FieldsV1.GetRawBytes(), &fields) == nil
-			return !known || fields.Data != nil && !slices.Contains(legacyManagers, entry.Manager)
+			otherManagerWroteData := fields.Data != nil && !slices.Contains(legacyManagers, entry.Manager)
+			return !known || otherManagerWroteData
 		})
 }
 

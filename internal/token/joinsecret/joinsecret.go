@@ -92,14 +92,19 @@ func Read(secret *corev1.Secret, machine *clusterv1.Machine) (Token, error) {
 	_, marked := secret.Labels[bootstrapv1.JoinSecretLabel]
 	cluster, controller := secret.Labels[clusterv1.ClusterNameLabel], metav1.GetControllerOf(secret)
 	value := string(secret.Data[Key])
-	if !marked || !bootstraputil.IsValidBootstrapToken(value) || cluster != "" && cluster != machine.Spec.ClusterName ||
-		controller != nil && (controller.Kind != machineKind || controller.Name != machine.Name) {
+	isJoinSecret := marked && bootstraputil.IsValidBootstrapToken(value)
+	ofOtherCluster := cluster != "" && cluster != machine.Spec.ClusterName
+	ownedByMachine := controller != nil && controller.Kind == machineKind && controller.Name == machine.Name
+	ofOtherOwner := controller != nil && !ownedByMachine
+	if !isJoinSecret || ofOtherCluster || ofOtherOwner {
 		return Token{}, errForeign
 	}
 	// The state is first recorded after the Machine has bootstrap data. A Machine without data must not get a token that has a
 	// state, or that the garbage collector is about to delete.
 	_, used := secret.Annotations[bootstrapv1.JoinStateAnnotation]
-	if machine.Spec.Bootstrap.DataSecretName == nil && (used || controller != nil && controller.UID != machine.UID) {
+	ofPreviousMachine := controller != nil && controller.UID != machine.UID
+	stale := used || ofPreviousMachine
+	if machine.Spec.Bootstrap.DataSecretName == nil && stale {
 		return Token{}, errUsed
 	}
 	id, password, _ := strings.Cut(value, ".")
