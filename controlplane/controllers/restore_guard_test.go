@@ -78,6 +78,9 @@ func TestDecide_DeletesAConnectedServerOnlyAfterATrial(t *testing.T) {
 			s.restore.Connected, s.unreachableSince = false, s.now
 			assert.Nil(t, decide(s).record, "the clients need an outage")
 			s.now = s.now.Add(2 * restore.DiscardPeriod)
+			withoutCAs := *s
+			withoutCAs.credentials.Certificates = nil
+			assert.Nil(t, decide(&withoutCAs).record, "the final restore needs the CAs")
 			record()
 			assert.False(t, s.record.Restore.Trial)
 			assert.NotEqual(t, trial.Name, decide(s).create.Name)

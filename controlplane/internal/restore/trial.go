@@ -78,7 +78,7 @@ func (p *planner) planEndOfTrial() {
 		p.waitFor(refusal.New(PreviousServersReason, "Waiting for all servers to be deleted. A trial has shown that the snapshot can be restored"))
 		return
 	}
-	if !p.waitFor(p.previousServersGone()) {
+	if !p.waitFor(p.previousServersGone(), p.Checks.CertificatesAvailable) {
 		p.startRestore(initialization.Restore{RequestedAt: p.Record.Restore.RequestedAt, Snapshot: p.Record.Restore.Snapshot})
 	}
 }
