@@ -81,7 +81,7 @@ spec:
             - {name: address, value: "${CONTROL_PLANE_ENDPOINT_IP}"}
             - {name: port, value: "6443"}
             - {name: vip_arp, value: "true"}
-            - {name: vip_interface, value: !!str ${VIP_NETWORK_INTERFACE:=""}} # Empty: the one of the default route.
+            - {name: vip_interface, value: ${VIP_NETWORK_INTERFACE:=""}} # Empty: the one of the default route.
             - {name: vip_leaderelection, value: "true"}
             - {name: vip_leaseduration, value: "15"}
             - {name: vip_renewdeadline, value: "10"}

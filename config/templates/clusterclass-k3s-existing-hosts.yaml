@@ -155,7 +155,7 @@ spec:
                     - {name: address, value: "{{ .controlPlaneEndpointIP }}"}
                     - {name: port, value: "6443"}
                     - {name: vip_arp, value: "true"}
-                    - {name: vip_interface, value: !!str "{{ .vipNetworkInterface }}"} # Empty: the one of the default route.
+                    - {name: vip_interface, value: "{{ .vipNetworkInterface }}"} # Empty: the one of the default route.
                     - {name: vip_leaderelection, value: "true"}
                     - {name: vip_leaseduration, value: "15"}
                     - {name: vip_renewdeadline, value: "10"}

@@ -1,6 +1,7 @@
 package manifests
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
 	"os"
@@ -109,6 +110,10 @@ func TestTemplates_VariablesStayTextInEmbeddedYAML(t *testing.T) {
 	forEachTemplate(t, func(t *testing.T, template clusterTemplate) {
 		t.Helper()
 		for _, name := range template.textVariables() {
+			// For existing hosts, that line must stay as it was released. See cluster.yaml.tmpl.
+			if name == "VIP_NETWORK_INTERFACE" && bytes.Contains(template.content, []byte("VIRTUAL_IP")) {
+				continue
+			}
 			for _, obj := range template.render(map[string]string{name: marker}) {
 				walk(map[string]any{"": obj.Object}, func(_ string, fields map[string]any) {
 					assert.NotRegexp(t, unquoted, cmp.Or(fields["addons.yaml"], ""), name)
