@@ -1,17 +1,15 @@
 package restore
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -49,9 +47,6 @@ type restoreTracker struct {
 
 	result   restoreResult
 	restored bool
-
-	// printed is the last message that was printed.
-	printed string
 }
 
 // newRestoreTracker returns a tracker for the restore that is currently requested in the control plane's spec.restore.
@@ -67,38 +62,61 @@ func newRestoreTracker(s *target.Scope) *restoreTracker {
 }
 
 // followRestores prints each change in the progress of the restores, until all restores have ended.
-func followRestores(ctx context.Context, out io.Writer, providers *target.ProviderWatch, restores []*restoreTracker) error {
+func followRestores(ctx context.Context, follower *cli.Follower, restores []*restoreTracker) error {
 	left := slices.Clone(restores)
-	err := wait.PollUntilContextCancel(ctx, cli.PollInterval, false, func(ctx context.Context) (bool, error) {
+	operation := cli.Operation{
+		Name: "restore", State: func() string { return describePending(left) }, DelayFirstPoll: true,
+		Interrupted: "interrupted, but the restore continues in the background. While it is in progress, you can run the same command again to follow it",
+	}
+	err := follower.Follow(ctx, operation, func(ctx context.Context) (bool, error) {
 		before := len(left)
 		for _, r := range left {
 			r.poll(ctx)
 		}
 		read := time.Now()
-		left = slices.DeleteFunc(left, func(r *restoreTracker) bool {
-			r.checkProviders(ctx, providers, read)
-			providers.Warn(out, r.result.ProviderProblem)
-			if r.result.Message != r.printed {
-				r.printed = r.result.Message
-				fmt.Fprintf(out, "%s: %s\n", client.ObjectKeyFromObject(r.Cluster), output.OneLine(r.result.Message))
-				if retry := r.retryCommand(); retry != "" && !r.restored {
-					fmt.Fprintln(out, "  To retry the restore with the required fields set, run:", retry)
-				}
-			}
-			return r.result.Result != controlplanev1.RestoringReason
-		})
+		for _, r := range left {
+			r.withholdUnconfirmed(ctx, follower, read)
+			r.showProgress(follower)
+		}
+		left = slices.DeleteFunc(left, (*restoreTracker).hasEnded)
 		if len(left) < before && len(restores) > 1 {
-			fmt.Fprintf(out, "%d of %d restores have ended.\n", len(restores)-len(left), len(restores))
+			fmt.Fprintf(follower.Progress, "%d of %d restores have ended.\n", len(restores)-len(left), len(restores))
 		}
 		return len(left) == 0, nil
 	})
 	if err != nil {
-		return errors.New("interrupted, but the restore continues in the background. While it is in progress, you can run the same command again to follow it")
+		return err
 	}
 	if slices.ContainsFunc(restores, func(r *restoreTracker) bool { return !r.restored }) {
 		return cli.ErrNegativeResult
 	}
 	return nil
+}
+
+// describePending returns the last known progress of restores that have not ended.
+func describePending(restores []*restoreTracker) string {
+	state := &strings.Builder{}
+	for _, r := range restores {
+		if problem := r.result.ProviderProblem; !strings.Contains(state.String(), problem) {
+			fmt.Fprintln(state, problem)
+		}
+		fmt.Fprintf(state, "%s: %s\n", client.ObjectKeyFromObject(r.Cluster), cmp.Or(output.OneLine(r.result.Message), "No progress was read yet"))
+	}
+	return state.String() + "While the restore is in progress, you can run the same command again to follow it"
+}
+
+func (r *restoreTracker) hasEnded() bool { return r.result.Result != controlplanev1.RestoringReason }
+
+func (r *restoreTracker) showProgress(follower *cli.Follower) {
+	message := output.OneLine(r.result.Message)
+	if message == "" {
+		return
+	}
+	if retry := r.retryCommand(); retry != "" && !r.restored {
+		message += "\n  To retry the restore with the required fields set, run: " + retry
+	}
+	cluster := client.ObjectKeyFromObject(r.Cluster).String()
+	follower.Show(cluster, cluster+": "+message)
 }
 
 // poll updates the restore's result from the Restored condition. A failed read is shown as a progress message and does not end
@@ -107,6 +125,8 @@ func (r *restoreTracker) poll(ctx context.Context) {
 	err := r.Client.Get(ctx, client.ObjectKeyFromObject(r.KThrees()), r.KThrees())
 	c, result := conditions.Get(r.KThrees(), controlplanev1.RestoredCondition), &r.result
 	switch {
+	case err != nil && ctx.Err() != nil:
+		// Keep the last message, which is more useful than the cancellation error.
 	case apierrors.IsNotFound(err):
 		result.Message, result.Result = "The control plane was deleted", restoreSuperseded
 	case err != nil:
@@ -120,14 +140,10 @@ func (r *restoreTracker) poll(ctx context.Context) {
 	}
 }
 
-// checkProviders withholds a success that was read at the given time until the providers have confirmed it.
-func (r *restoreTracker) checkProviders(ctx context.Context, providers *target.ProviderWatch, read time.Time) {
-	if !r.restored {
-		r.result.ProviderProblem = providers.Problem(ctx, r.Cluster)
-		return
-	}
-	r.result.ProviderProblem = providers.ConfirmSince(ctx, read, r.Cluster)
-	if r.result.ProviderProblem != "" {
+// withholdUnconfirmed withholds a success that was read at the given time until the providers have confirmed it.
+func (r *restoreTracker) withholdUnconfirmed(ctx context.Context, follower *cli.Follower, read time.Time) {
+	r.result.ProviderProblem = follower.CheckProviders(ctx, cli.Reading{Cluster: r.Cluster, Succeeded: r.restored, Time: read})
+	if r.restored && r.result.ProviderProblem != "" {
 		r.result.Message, r.result.Result, r.restored = target.WaitingForProviders, controlplanev1.RestoringReason, false
 	}
 }

@@ -103,9 +103,9 @@ func restoreSnapshots(ctx context.Context, c *cli.Env, cmd *cobra.Command, f *re
 	var restores []*restoreTracker
 	var wanted []*target.Scope
 	prompt := !f.yes
-	providers := scopes[0].Client.WatchProviders()
+	follower := &cli.Follower{Progress: cmd.ErrOrStderr(), Providers: scopes[0].Client.WatchProviders()}
 	for _, s := range scopes {
-		providers.Warn(cmd.ErrOrStderr(), providers.Problem(ctx, s.Cluster))
+		follower.CheckProviders(ctx, cli.Reading{Cluster: s.Cluster})
 		if target.IsHosted(s.Cluster) {
 			failed = errors.Join(failed, target.NotApplicable(s.Cluster, hostedRestore))
 			continue
@@ -158,7 +158,7 @@ func restoreSnapshots(ctx context.Context, c *cli.Env, cmd *cobra.Command, f *re
 			failed = errors.Join(failed, c.Print(&requested.result))
 		}
 	}
-	err := followRestores(ctx, cmd.ErrOrStderr(), providers, restores)
+	err := followRestores(ctx, follower, restores)
 	// Print the JSON output only after the restores have ended, so that each cluster gets a single document with its final
 	// result.
 	if c.Output == cli.JSON {

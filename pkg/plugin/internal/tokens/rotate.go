@@ -56,13 +56,12 @@ request was changed or the control plane was deleted) or Rotating (the command d
 
 The command does not apply to a hosted control plane, whose tokens cannot be rotated.`,
 		cli.UnlessHosted(hostedRotation, func(ctx context.Context, s *target.Scope) error {
-			providers := s.Client.WatchProviders()
-			problem := providers.Problem(ctx, s.Cluster)
-			providers.Warn(cmd.ErrOrStderr(), problem)
+			follower := &cli.Follower{Timeout: f.timeout, Progress: cmd.ErrOrStderr(), Providers: s.Client.WatchProviders()}
+			problem := follower.CheckProviders(ctx, cli.Reading{Cluster: s.Cluster})
 			if f.dryRun {
 				return previewRotation(ctx, c, s, problem)
 			}
-			return runRotation(ctx, c, cmd, f, s, providers)
+			return runRotation(ctx, c, cmd, f, s, follower)
 		}))
 	cmd.Example = `  # Show the steps, the servers that would restart, and any obstacles
   clusterctl k3s token rotate my-cluster --dry-run
@@ -77,7 +76,7 @@ The command does not apply to a hosted control plane, whose tokens cannot be rot
 	flags.BoolVar(&f.dryRun, "dry-run", false, "Show what the rotation would do and what prevents it, without changing anything.")
 	flags.BoolVarP(&f.yes, "yes", "y", false, "Skip the confirmation prompt.")
 	flags.BoolVar(&f.wait, "wait", true, "Wait until the rotation ends. If false, exit with 0 as soon as the operator has accepted the request.")
-	flags.DurationVar(&f.timeout, "timeout", 0, "How long to wait, such as 30m. Zero means no limit.")
+	cli.AddTimeoutFlag(cmd, &f.timeout)
 	cmd.PreRunE = func(*cobra.Command, []string) error {
 		c.Access.Timeout = cli.RequestTimeout
 		return cli.CheckTimeout(f.timeout)
@@ -106,7 +105,7 @@ func previewRotation(ctx context.Context, c *cli.Env, s *target.Scope, providerP
 }
 
 // runRotation requests a rotation unless one is in progress, and then follows it.
-func runRotation(ctx context.Context, c *cli.Env, cmd *cobra.Command, f *rotateFlags, s *target.Scope, providers *target.ProviderWatch) error {
+func runRotation(ctx context.Context, c *cli.Env, cmd *cobra.Command, f *rotateFlags, s *target.Scope, follower *cli.Follower) error {
 	plan, err := planRotation(ctx, s)
 	if err := cmp.Or(err, plan.obstacleError()); err != nil {
 		return err
@@ -131,7 +130,7 @@ func runRotation(ctx context.Context, c *cli.Env, cmd *cobra.Command, f *rotateF
 			return err
 		}
 	}
-	err = tracker.follow(ctx, cmd.ErrOrStderr(), providers, f)
+	err = tracker.follow(ctx, follower, f.wait)
 	if tracker.result.Result == string(controlplanev1.TokenRotationRefused) {
 		err = tracker.withdraw(ctx)
 	}

@@ -3,15 +3,14 @@ package tokens
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"slices"
 	"strings"
+	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/util/retry"
 
 	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
@@ -126,51 +125,35 @@ func (t *rotationTracker) printRequest(w io.Writer) error {
 	return err
 }
 
-// follow prints the progress until the rotation ends. It returns an error if the command is interrupted or times out first.
-func (t *rotationTracker) follow(ctx context.Context, out io.Writer, providers *target.ProviderWatch, f *rotateFlags) error {
-	limited := ctx
-	if f.timeout > 0 {
-		var cancel context.CancelFunc
-		limited, cancel = context.WithTimeout(ctx, f.timeout)
-		defer cancel()
+// follow prints the progress until the rotation ends or, unless untilEnd is true, until the operator has accepted the request. It returns
+// an error if the command is interrupted or times out first.
+func (t *rotationTracker) follow(ctx context.Context, follower *cli.Follower, untilEnd bool) error {
+	rotation := cli.Operation{
+		Name: "token rotation", State: t.describePending, Interrupted: "interrupted: the token rotation was not canceled", DelayFirstPoll: t.requested,
 	}
-	err := wait.PollUntilContextCancel(limited, cli.PollInterval, !t.requested, func(ctx context.Context) (bool, error) {
+	err := follower.Follow(ctx, rotation, func(ctx context.Context) (bool, error) {
 		t.poll(ctx)
-		accepted := !f.wait && target.IsRunning(t.result.Phase)
-		t.checkProviders(ctx, providers, accepted)
+		accepted := !untilEnd && target.IsRunning(t.result.Phase)
+		completed := t.result.Result == string(controlplanev1.TokenRotationCompleted)
+		t.result.ProviderProblem = follower.CheckProviders(ctx, cli.Reading{Cluster: t.Cluster, Succeeded: completed || accepted, Time: time.Now()})
+		if completed && t.result.ProviderProblem != "" {
+			t.result.Result, t.result.Message, t.result.Advice = rotationUnfinished, target.WaitingForProviders, ""
+		}
 		if ctx.Err() == nil {
-			providers.Warn(out, t.result.ProviderProblem)
-			t.printProgress(out)
+			t.printProgress(follower.Progress)
 		}
 		detaches := accepted && t.result.ProviderProblem == ""
 		return t.result.Result != rotationUnfinished || detaches, nil
 	})
-	if t.result.Result != rotationUnfinished {
-		return nil
+	if t.result.Result == rotationUnfinished {
+		t.result.Advice = t.unfinishedAdvice()
 	}
-	t.result.Advice = t.unfinishedAdvice()
-	switch {
-	case err == nil:
-		return nil
-	case ctx.Err() != nil:
-		return errors.New("interrupted: the token rotation was not canceled")
-	}
-	state := strings.TrimSpace(t.result.ProviderProblem + "\n" + cmp.Or(string(t.result.Phase), "Not started") + ". " + output.OneLine(t.result.Message))
-	return &cli.TimeoutError{Timeout: f.timeout, Awaited: "token rotation", State: state}
+	return err
 }
 
-// checkProviders withholds the result Completed until the providers have confirmed it. accepted is true if a running rotation also
-// counts as a success.
-func (t *rotationTracker) checkProviders(ctx context.Context, providers *target.ProviderWatch, accepted bool) {
-	completed := t.result.Result == string(controlplanev1.TokenRotationCompleted)
-	if !completed && !accepted {
-		t.result.ProviderProblem = providers.Problem(ctx, t.Cluster)
-		return
-	}
-	t.result.ProviderProblem = providers.Confirm(ctx, t.Cluster)
-	if completed && t.result.ProviderProblem != "" {
-		t.result.Result, t.result.Message, t.result.Advice = rotationUnfinished, target.WaitingForProviders, ""
-	}
+// describePending returns the last known progress of a rotation that has not ended.
+func (t *rotationTracker) describePending() string {
+	return strings.TrimSpace(t.result.ProviderProblem + "\n" + cmp.Or(string(t.result.Phase), "Not started") + ". " + output.OneLine(t.result.Message))
 }
 
 func (t *rotationTracker) unfinishedAdvice() string {

@@ -124,30 +124,32 @@ func checkName(args []string) error {
 }
 
 func (r *run) upWithin(ctx context.Context, manifest io.Writer) error {
-	limited := ctx
-	if r.timeout > 0 {
-		var cancel context.CancelFunc
-		limited, cancel = context.WithTimeout(ctx, r.timeout)
-		defer cancel()
-	}
-	err := r.up(limited, manifest)
-	resume := "To resume, run the same command in this directory"
-	if r.mode == recovery || r.mode == resumedRecovery {
-		resume += ". Until the recovery has finished, admission webhooks may be bypassed"
-	}
+	follower := cli.Follower{Timeout: r.timeout}
+	operation := cli.Operation{Name: "cluster " + r.name, State: func() string {
+		return strings.TrimSuffix(r.progress.latest(), ".") + ". " + r.resumeAdvice() + r.progress.log.hint()
+	}}
+	var stopped *stallError
+	err := follower.Run(ctx, operation, func(ctx context.Context) error {
+		err := r.up(ctx, manifest)
+		stopped, _ = errors.AsType[*stallError](err)
+		return err
+	})
 	if r.blueprint != nil {
 		r.progress.hideSecretsOf(r.blueprint)
 	}
-	switch stopped, isStopped := errors.AsType[*stallError](err); {
-	case err == nil:
-		return nil
-	case isStopped:
-		return fmt.Errorf("%w\n%s%s", stopped, strings.TrimSpace(resume+"\n"+stopped.wayOut), r.progress.log.hint())
-	case ctx.Err() != nil:
-		return errors.New("the command was interrupted. " + resume)
-	case limited.Err() != nil:
-		state := strings.TrimSuffix(r.progress.latest(), ".") + ". " + resume + r.progress.log.hint()
-		return &cli.TimeoutError{Timeout: r.timeout, Awaited: "cluster " + r.name, State: state}
+	switch {
+	case stopped != nil:
+		return fmt.Errorf("%w\n%s%s", stopped, strings.TrimSpace(r.resumeAdvice()+"\n"+stopped.wayOut), r.progress.log.hint())
+	case err != nil && ctx.Err() != nil:
+		return errors.New("the command was interrupted. " + r.resumeAdvice())
 	}
 	return err
+}
+
+func (r *run) resumeAdvice() string {
+	advice := "To resume, run the same command in this directory"
+	if r.mode == recovery || r.mode == resumedRecovery {
+		advice += ". Until the recovery has finished, admission webhooks may be bypassed"
+	}
+	return advice
 }

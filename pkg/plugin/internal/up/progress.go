@@ -1,7 +1,6 @@
 package up
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -214,21 +213,21 @@ const quietPeriod = 45 * time.Second
 // await calls attempt until it succeeds or ctx ends. It prints errors that last, because they may need the user.
 func (s *session) await(ctx context.Context, state string, attempt func() error) error {
 	s.progress.say(s.name, "%s", state)
-	for expectedUntil := s.progress.now().Add(quietPeriod); ; {
+	expectedUntil := s.progress.now().Add(quietPeriod)
+	var follower cli.Follower // It has no timeout, because ctx has the timeout of the whole command.
+	return follower.Follow(ctx, cli.Operation{}, func(ctx context.Context) (bool, error) {
 		err := attempt()
 		switch reason, isPending := errors.AsType[pendingError](err); {
 		case err == nil || ctx.Err() != nil:
-			return cmp.Or(ctx.Err(), err)
+			return true, ctx.Err()
 		case isPending:
 			s.progress.say(s.name, "%s: %s", state, reason)
 			expectedUntil = s.progress.now().Add(quietPeriod)
 		case s.progress.now().After(expectedUntil):
 			s.progress.sayFailure(s.name, state, err)
 		}
-		if err := pause(ctx); err != nil {
-			return err
-		}
-	}
+		return false, nil
+	})
 }
 
 func pause(ctx context.Context) error {

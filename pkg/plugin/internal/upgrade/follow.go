@@ -4,41 +4,37 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"strings"
 
-	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
 // upgradeCluster upgrades a cluster and waits until it is healthy.
-func upgradeCluster(ctx context.Context, m *target.Management, providers *target.ProviderWatch, c *clusterUpgrade, o upgradeOptions, report func(*clusterUpgrade)) {
-	defer func() { report(c) }()
+func upgradeCluster(ctx context.Context, m *target.Management, follower *cli.Follower, c *clusterUpgrade, version string) {
 	key := client.ObjectKey{Namespace: c.Namespace, Name: c.Cluster}
 	started := c.State == upgradeRunning
-	c.State, c.Message = upgradeRunning, "from "+c.From+" to "+o.version
+	c.State, c.Message = upgradeRunning, "from "+c.From+" to "+version
 	if c.Note != "" {
 		c.Message += ". " + c.Note
 	}
-	report(c)
-	limited, cancel := context.WithTimeout(ctx, o.timeout)
-	defer cancel()
+	c.show(follower, c.Message)
 	upgraded := map[string]bool{}
-	// The polling slows down over time, because an upgrade takes minutes to hours.
-	backoff := wait.Backoff{Duration: cli.PollInterval, Factor: 1.5, Steps: 10, Cap: 15 * cli.PollInterval}
-	err := backoff.DelayFunc().Until(limited, true, true, func(ctx context.Context) (bool, error) {
+	err := follower.Follow(ctx, cli.Operation{Name: "upgrade", BackOff: true}, func(ctx context.Context) (bool, error) {
 		var waitsFor, problem string
 		s, steps, err := readUpgrade(ctx, m, key)
 		if err == nil {
 			// Change no version while the status may be outdated, because the checks and the order of the steps rely on it.
-			problem = providers.Problem(ctx, s.Cluster)
+			problem = follower.Providers.Problem(ctx, s.Cluster)
 		}
 		if err == nil && problem == "" {
-			waitsFor, err = continueUpgrade(ctx, s, steps, o.version, upgraded)
+			waitsFor, err = continueUpgrade(ctx, s, steps, version, upgraded)
 			if err == nil && waitsFor == "" {
-				problem = providers.Confirm(ctx, s.Cluster)
+				problem = follower.Providers.Confirm(ctx, s.Cluster)
 			}
 		}
 		switch {
@@ -47,30 +43,21 @@ func upgradeCluster(ctx context.Context, m *target.Management, providers *target
 		case ctx.Err() != nil:
 			return false, nil // Keep the last wait message, which is more useful than the cancellation error.
 		case err != nil:
-			if c.Message != err.Error() {
-				c.Message = err.Error()
-				report(c)
-			}
+			c.Message = err.Error()
+			c.show(follower, c.Message)
 			return false, nil
 		}
 		c.ProviderProblem = problem
 		switch update := updateProgress(s); {
 		case problem != "":
-			if c.Message != problem {
-				c.Message = problem
-				line := *c
-				line.Message = "is waiting. " + problem
-				report(&line)
-			}
+			c.Message = problem
+			c.show(follower, "is waiting. "+problem)
 			return false, nil
 		case update == "" || waitsFor == "":
 			c.Message = waitsFor
-		case update != c.Message:
+		default:
 			c.Message = update
-			// The progress line appends the message to the state, which is Upgrading.
-			line := *c
-			line.Message = "in place. " + update
-			report(&line)
+			c.show(follower, "in place. "+update)
 		}
 		return waitsFor == "", nil
 	})
@@ -85,10 +72,16 @@ func upgradeCluster(ctx context.Context, m *target.Management, providers *target
 	case isTerminal(err):
 		c.State, c.Message = upgradeFailed, err.Error()
 	case ctx.Err() == nil:
-		c.State, c.Message = upgradeFailed, fmt.Sprintf("not healthy after %s: %s", o.timeout, c.Message)
+		c.State, c.Message = upgradeFailed, fmt.Sprintf("not healthy after %s: %s", follower.Timeout, c.Message)
 	case len(upgraded) == 0:
 		c.State = upgradePending
 	}
+}
+
+// show prints the cluster's state, followed by a text that may be empty.
+func (c *clusterUpgrade) show(follower *cli.Follower, text string) {
+	cluster := c.Namespace + "/" + c.Cluster
+	follower.Show(cluster, strings.TrimSpace(fmt.Sprintf("%s: %s %s", cluster, c.State, output.OneLine(text))))
 }
 
 // continueUpgrade advances a cluster's upgrade without blocking. It sets the version on the next objects to upgrade, and records

@@ -8,7 +8,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"sync"
+	"sync/atomic"
 	"text/tabwriter"
 	"time"
 
@@ -216,8 +216,8 @@ func runUpgrade(ctx context.Context, c *cli.Env, progress io.Writer, o upgradeOp
 	for i := range clusters {
 		result.Clusters = append(result.Clusters, planClusterUpgrade(ctx, m, client.ObjectKeyFromObject(&clusters[i]), o.version))
 	}
-	providers := m.WatchProviders()
-	checkProviders(ctx, providers, result, clusters, o.dryRun, progress)
+	follower := &cli.Follower{Timeout: o.timeout, Progress: progress, Providers: m.WatchProviders()}
+	result.withholdUnconfirmed(ctx, follower, clusters, o.dryRun)
 	if !o.dryRun {
 		// The result repeats the warnings, but only when it is too late to interrupt the command.
 		for _, cluster := range result.Clusters {
@@ -225,7 +225,7 @@ func runUpgrade(ctx context.Context, c *cli.Env, progress io.Writer, o upgradeOp
 				fmt.Fprintf(progress, "Warning: %s/%s: %s.\n", cluster.Namespace, cluster.Cluster, output.OneLine(warning))
 			}
 		}
-		upgradeFleet(ctx, m, providers, result, o, progress)
+		upgradeFleet(ctx, m, follower, result, o)
 	}
 	if err := c.Print(result); err != nil {
 		return err
@@ -242,17 +242,12 @@ func runUpgrade(ctx context.Context, c *cli.Env, progress io.Writer, o upgradeOp
 	return nil
 }
 
-// checkProviders warns if the plans that were just made may rest on an outdated status. A cluster that appears to be up to date then
-// counts as upgrading, so that the command waits for it. clusters has the order of fleet.Clusters.
-func checkProviders(ctx context.Context, providers *target.ProviderWatch, fleet *fleetUpgrade, clusters []clusterv1.Cluster, dryRun bool, progress io.Writer) {
+// withholdUnconfirmed counts a cluster that appears to be up to date as upgrading if its status may be outdated, so that the command
+// waits for it. clusters has the order of u.Clusters.
+func (u *fleetUpgrade) withholdUnconfirmed(ctx context.Context, follower *cli.Follower, clusters []clusterv1.Cluster, dryRun bool) {
 	read := time.Now()
-	for i, c := range fleet.Clusters {
-		if c.State == upgradeDone && !dryRun {
-			c.ProviderProblem = providers.ConfirmSince(ctx, read, &clusters[i])
-		} else {
-			c.ProviderProblem = providers.Problem(ctx, &clusters[i])
-		}
-		providers.Warn(progress, c.ProviderProblem)
+	for i, c := range u.Clusters {
+		c.ProviderProblem = follower.CheckProviders(ctx, cli.Reading{Cluster: &clusters[i], Succeeded: c.State == upgradeDone && !dryRun, Time: read})
 		if c.State == upgradeDone && c.ProviderProblem != "" {
 			c.State, c.Message = upgradeRunning, target.WaitingForProviders
 		}
@@ -260,26 +255,12 @@ func checkProviders(ctx context.Context, providers *target.ProviderWatch, fleet 
 }
 
 // upgradeFleet upgrades the clusters until --stop-after of them have failed, and records each cluster's state in fleet.
-func upgradeFleet(ctx context.Context, m *target.Management, providers *target.ProviderWatch, fleet *fleetUpgrade, o upgradeOptions, progress io.Writer) {
-	var mutex sync.Mutex
-	failures := 0
+func upgradeFleet(ctx context.Context, m *target.Management, follower *cli.Follower, fleet *fleetUpgrade, o upgradeOptions) {
+	var failures atomic.Int64
 	for _, c := range fleet.Clusters {
 		if c.State == upgradeFailed {
-			failures++
+			failures.Add(1)
 		}
-	}
-	report := func(c *clusterUpgrade) {
-		mutex.Lock()
-		defer mutex.Unlock()
-		if c.State == upgradeFailed {
-			failures++
-		}
-		fmt.Fprintln(progress, output.OneLine(fmt.Sprintf("%s/%s: %s %s", c.Namespace, c.Cluster, c.State, c.Message)))
-	}
-	stopped := func() bool {
-		mutex.Lock()
-		defer mutex.Unlock()
-		return ctx.Err() != nil || failures >= o.stopAfter
 	}
 	// Resume the upgrades left in progress by an interrupted run before starting new ones. If the target version is broken, the
 	// resumed upgrades will fail before any more clusters are affected.
@@ -291,9 +272,14 @@ func upgradeFleet(ctx context.Context, m *target.Management, providers *target.P
 				continue
 			}
 			wave.Go(func() error {
-				if !stopped() {
-					upgradeCluster(ctx, m, providers, c, o, report)
+				if ctx.Err() != nil || int(failures.Load()) >= o.stopAfter {
+					return nil
 				}
+				upgradeCluster(ctx, m, follower, c, o.version)
+				if c.State == upgradeFailed {
+					failures.Add(1)
+				}
+				c.show(follower, c.Message)
 				return nil // Failures are recorded in the cluster's state.
 			})
 		}
