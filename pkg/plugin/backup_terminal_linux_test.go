@@ -3,7 +3,6 @@ package plugin_test
 import (
 	"context"
 	"os"
-	"strconv"
 	"testing"
 	"time"
 
@@ -17,7 +16,7 @@ import (
 func TestBackup_InterruptedPromptRestoresTheTerminal(t *testing.T) {
 	f := newFixture(t)
 	f.createSecrets(t)
-	terminal := newTerminal(t)
+	terminal, _ := newTerminal(t)
 	echoes := func() bool {
 		state, err := unix.IoctlGetTermios(int(terminal.Fd()), unix.TCGETS)
 		return assert.NoError(t, err) && state.Lflag&unix.ECHO != 0
@@ -38,24 +37,4 @@ func TestBackup_InterruptedPromptRestoresTheTerminal(t *testing.T) {
 	case <-time.After(10 * time.Second):
 		t.Fatal("the prompt waits on")
 	}
-}
-
-// newTerminal replaces standard input with a pseudo-terminal for the duration of the test.
-func newTerminal(t *testing.T) *os.File {
-	t.Helper()
-	keyboard, err := os.OpenFile("/dev/ptmx", os.O_RDWR, 0)
-	require.NoError(t, err)
-	require.NoError(t, unix.IoctlSetPointerInt(int(keyboard.Fd()), unix.TIOCSPTLCK, 0))
-	number, err := unix.IoctlGetInt(int(keyboard.Fd()), unix.TIOCGPTN)
-	require.NoError(t, err)
-	terminal, err := os.OpenFile("/dev/pts/"+strconv.Itoa(number), os.O_RDWR|unix.O_NOCTTY, 0)
-	require.NoError(t, err)
-	before := os.Stdin
-	os.Stdin = terminal
-	t.Cleanup(func() {
-		os.Stdin = before
-		_ = keyboard.Close() // Closing the terminal ends the pending passphrase read.
-		_ = terminal.Close()
-	})
-	return terminal
 }

@@ -52,6 +52,10 @@ func TestErrors_StateCauseAndAction(t *testing.T) {
 		"upgrade of all":        {[]string{"upgrade", "--version", newer}, []string{"--selector is missing", "env=staging"}},
 		"upgrade of nobody":     {[]string{"upgrade", "-l", "a=b", "--version", newer}, []string{"no Cluster", "a=b", "-A"}},
 		"upgrade to no release": {[]string{"upgrade", "-l", "a=b", "--version", "1.36"}, []string{`"1.36"`, "v1.36.5+k3s1"}},
+		"timeout without wait":  {[]string{"rollout", "restart", "c", "--timeout", "1m"}, []string{"add --wait"}},
+		"negative timeout":      {[]string{"restore", "c", "--timeout", "-1m"}, []string{"--timeout is negative"}},
+		"dry run of a backup":   {[]string{"backup", "c", "--dry-run"}, []string{"only to --restore"}},
+		"dry run of a list":     {[]string{"snapshots", "c", "--dry-run"}, []string{"add --save"}},
 		"unknown context":       {[]string{"status", "c", "--kubeconfig-context", "nowhere"}, []string{"nowhere", "--kubeconfig-context"}},
 	}
 	for name, tc := range cases {

@@ -92,10 +92,10 @@ func newRoot(p cli.Program, out io.Writer) *cobra.Command {
 	return root
 }
 
-func k3sGroup(c *cli.Env, rollout *cobra.Command) *cobra.Command {
+func k3sGroup(c *cli.Env, rolloutGroup *cobra.Command) *cobra.Command {
 	cmd := cli.Group("k3s", "Manage K3s control planes",
-		rollout, upgrade.Command(c), diff.Command(c), validate.Command(c), status.Command(c), snapshots.Command(c), restore.Command(c), backup.Command(c),
-		cli.Group("certificates", "Rotate the certificate authorities", certificates.RotateCommand(c)),
+		rolloutGroup, upgrade.Command(c), diff.Command(c), validate.Command(c), status.Command(c), snapshots.Command(c), restore.Command(c), backup.Command(c),
+		cli.Group("certificates", "Rotate the certificate authorities", certificates.RotateCommand(c, rollout.Await)),
 		cli.Group("token", "Verify or rotate the join tokens", tokens.VerifyCommand(c), tokens.RotateCommand(c)),
 		up.Command(c, pluginVersion()), up.DownCommand(c),
 		cli.Group("hosts", "Describe existing hosts", hosts.GenerateCommand(c)),

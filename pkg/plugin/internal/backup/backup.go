@@ -37,6 +37,9 @@ type backup struct {
 	// Restored is true after a restore, and false after writing a backup.
 	Restored bool `json:"restored"`
 
+	// DryRun is true if a restore was only checked. Restored is then false.
+	DryRun bool `json:"dryRun,omitempty"`
+
 	// Paused is true if the restored Cluster is paused and therefore not yet reconciled.
 	Paused bool `json:"paused,omitempty"`
 
@@ -98,7 +101,13 @@ objects. To restore a larger backup, run:
 	cmd.Flags().StringVar(&from, "restore", "", "Restore this backup file. Use - for standard input.")
 	cmd.Flags().BoolVarP(&yes, "yes", "y", false, "With --restore: skip the confirmation prompt.")
 	key.addFlags(cmd.Flags())
-	cmd.PreRunE = func(*cobra.Command, []string) error { return key.load(cmd.InOrStdin(), from != "") }
+	c.AddDryRunFlag(cmd, "With --restore: compare the backup with the management cluster, without creating any object.")
+	cmd.PreRunE = func(*cobra.Command, []string) error {
+		if c.DryRun() && from == "" {
+			return errors.New("--dry-run applies only to --restore, because writing a backup does not change the cluster: remove --dry-run")
+		}
+		return key.load(cmd.InOrStdin(), from != "")
+	}
 	return cli.WithAlternative(cmd, func() bool { return from != "" }, func(ctx context.Context) error {
 		source, err := backupfile.Open(from, cmd.InOrStdin())
 		if err != nil {
@@ -110,7 +119,7 @@ objects. To restore a larger backup, run:
 		}
 		return c.Report(restoreBackup(ctx, c, input.DisplayName(from), source, func(warning string) error {
 			fmt.Fprint(cmd.ErrOrStderr(), warning)
-			if yes {
+			if yes || c.DryRun() {
 				return nil
 			}
 			return cli.Confirm(ctx, cmd)
@@ -207,9 +216,12 @@ func (b *backup) Text(to io.Writer) error {
 	if len(b.Existing) > 0 {
 		fmt.Fprintf(w, "Kept existing objects: %s.\n", strings.Join(b.Existing, ", "))
 	}
-	if b.Restored {
+	switch {
+	case b.DryRun:
+		fmt.Fprintf(w, "Would restore Cluster %s/%s from %s: %d objects would be created.\n", b.Namespace, b.Cluster, b.File, b.missing())
+	case b.Restored:
 		fmt.Fprintf(w, "Restored Cluster %s/%s from %s: %d objects were created.\n", b.Namespace, b.Cluster, b.File, b.missing())
-	} else {
+	default:
 		fmt.Fprintf(w, "Backed up Cluster %s/%s to %s: %d objects.\n", b.Namespace, b.Cluster, b.File, len(b.Objects))
 	}
 	if b.Note != "" {
@@ -217,6 +229,9 @@ func (b *backup) Text(to io.Writer) error {
 	}
 	if b.Paused {
 		fmt.Fprint(w, "The Cluster is paused. To start reconciling it, set its spec.paused to false.\n")
+	}
+	if b.DryRun {
+		fmt.Fprintln(w, output.DryRunNote)
 	}
 	return w.Flush()
 }

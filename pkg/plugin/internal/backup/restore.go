@@ -48,8 +48,12 @@ func restoreBackup(ctx context.Context, c *cli.Env, file string, source objectSo
 	if err != nil {
 		return nil, err
 	}
+	b.DryRun = c.DryRun()
 	if err := b.restore(ctx, m, source, confirm); err != nil {
 		return nil, err
+	}
+	if b.DryRun {
+		return b, nil
 	}
 	cluster := &clusterv1.Cluster{}
 	if err := m.Get(ctx, client.ObjectKey{Namespace: b.Namespace, Name: b.Cluster}, cluster); err != nil {
@@ -110,7 +114,8 @@ func (b *backup) restore(ctx context.Context, m *target.Management, source objec
 	if b.Note != "" {
 		warning += b.Note + "\n"
 	}
-	if err := confirm(warning); err != nil {
+	// A dry run ends here. The API server cannot validate the objects, because their namespace may not exist yet.
+	if err := confirm(warning); err != nil || b.DryRun {
 		return err
 	}
 	// Compare again, because a GitOps tool may have applied the cluster while the prompt was waiting.

@@ -6,9 +6,12 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"strings"
 
 	"github.com/spf13/cobra"
+
+	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
 )
 
 // ErrNoInput is the cause if the standard input has ended before a confirmation.
@@ -28,6 +31,13 @@ func Confirm(ctx context.Context, cmd *cobra.Command) error {
 		return errors.New("nothing was changed, because you did not confirm with y")
 	}
 	return nil
+}
+
+// IsInteractive reports whether the command's input and both of its outputs are terminals. A command that earlier releases ran without
+// a prompt may prompt only then, so that scripts keep working.
+func IsInteractive(cmd *cobra.Command) bool {
+	input, isFile := cmd.InOrStdin().(*os.File)
+	return isFile && output.IsTerminal(input) && output.IsTerminal(cmd.OutOrStdout()) && output.IsTerminal(cmd.ErrOrStderr())
 }
 
 // ReadInput returns the result of read, or an error if ctx is cancelled first. A terminal read cannot be interrupted, so its goroutine then

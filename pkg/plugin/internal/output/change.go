@@ -8,6 +8,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
+// DryRunNote is the last line that a dry run prints.
+const DryRunNote = "This was a dry run. Nothing was changed."
+
 // Change is the result of a command that writes one field.
 type Change struct {
 	Action string `json:"action"`
@@ -23,6 +26,9 @@ type Change struct {
 
 	// Note describes the effect of the change to the user.
 	Note string `json:"note"`
+
+	// DryRun is true if the change was only validated.
+	DryRun bool `json:"dryRun,omitempty"`
 }
 
 // Text prints the change and its note.
@@ -31,7 +37,12 @@ func (c *Change) Text(w io.Writer) error {
 	if c.Value == "" {
 		action = "removed"
 	}
-	_, err := fmt.Fprintf(w, "%s %s/%s: %s %s.\n%s\n", c.Kind, c.Namespace, c.Name, c.Field, action, c.Note)
+	note := c.Note
+	if c.DryRun {
+		action = "would be " + action
+		note += "\n" + DryRunNote
+	}
+	_, err := fmt.Fprintf(w, "%s %s/%s: %s %s.\n%s\n", c.Kind, c.Namespace, c.Name, c.Field, action, note)
 	return err
 }
 

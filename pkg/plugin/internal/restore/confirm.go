@@ -55,26 +55,35 @@ func confirmRestore(ctx context.Context, c *cli.Env, cmd *cobra.Command, f *rest
 	fmt.Fprintf(out, "In the management cluster %s, a restore replaces all servers of these clusters, and discards the data written since their snapshots:\n",
 		scopes[0].Client.Host)
 	for _, s := range scopes {
-		wanted, err := snapshotOf(ctx, s, f.from)
+		source, err := describeSnapshot(ctx, s, f, c.Now())
 		if err != nil {
 			return err
 		}
-		taken := " of unknown age"
-		if !wanted.Created.IsZero() {
-			taken = fmt.Sprintf(" of %s (%s ago)", wanted.Created.UTC().Format(time.RFC3339), duration.HumanDuration(c.Now().Sub(wanted.Created.Time)))
-		}
-		if last := lastRestore(s, f); last.Status == metav1.ConditionTrue {
-			taken += fmt.Sprintf("; an identical restore already finished %s ago", duration.HumanDuration(c.Now().Sub(last.LastTransitionTime.Time)))
-		}
-		if !f.discard && conditions.IsTrue(s.KThrees(), controlplanev1.AvailableCondition) {
-			taken += "; the control plane was recently available. If it is still reachable, the operator will refuse the restore unless you add --discard-current-data"
-		}
-		fmt.Fprintf(out, "  %s: snapshot %s%s%s\n", client.ObjectKeyFromObject(s.Cluster), output.OneLine(wanted.Name), taken, restoreEffectOnTokens(s, wanted))
+		fmt.Fprintf(out, "  %s: %s\n", client.ObjectKeyFromObject(s.Cluster), source)
 	}
 	return cli.Confirm(ctx, cmd)
 }
 
-// restoreEffectOnTokens returns a remark for the confirmation prompt if the restore causes a token rotation, and otherwise "".
+// describeSnapshot returns the name and age of the snapshot that --from selects, followed by remarks on its restore.
+func describeSnapshot(ctx context.Context, s *target.Scope, f *restoreFlags, now time.Time) (string, error) {
+	wanted, err := snapshotOf(ctx, s, f.from)
+	if err != nil {
+		return "", err
+	}
+	taken := " of unknown age"
+	if !wanted.Created.IsZero() {
+		taken = fmt.Sprintf(" of %s (%s ago)", wanted.Created.UTC().Format(time.RFC3339), duration.HumanDuration(now.Sub(wanted.Created.Time)))
+	}
+	if last := lastRestore(s, f); last.Status == metav1.ConditionTrue {
+		taken += fmt.Sprintf("; an identical restore already finished %s ago", duration.HumanDuration(now.Sub(last.LastTransitionTime.Time)))
+	}
+	if !f.discard && conditions.IsTrue(s.KThrees(), controlplanev1.AvailableCondition) {
+		taken += "; the control plane was recently available. If it is still reachable, the operator will refuse the restore unless you add --discard-current-data"
+	}
+	return "snapshot " + output.OneLine(wanted.Name) + taken + restoreEffectOnTokens(s, wanted), nil
+}
+
+// restoreEffectOnTokens returns a remark if the restore causes a token rotation, and otherwise "".
 func restoreEffectOnTokens(s *target.Scope, wanted snapshot.Snapshot) string {
 	switch recorded := s.KThrees().Annotations[controlplanev1.TokenRotationAnnotation] != ""; {
 	case target.IsRunning(s.RotationPhase()):

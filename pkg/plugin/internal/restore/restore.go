@@ -35,6 +35,7 @@ import (
 type restoreFlags struct {
 	from         string
 	discard, yes bool
+	timeout      time.Duration
 
 	ignoreTokenHash bool
 
@@ -54,13 +55,14 @@ replaces all servers. If the control plane is reachable, the operator refuses th
 in parallel.
 
 The command prints the progress. Interrupting it does not stop the restore; run it again to keep following the progress. The
-exit code is 0 if the data was restored, and 1 if the restore was refused or superseded.
+exit code is 0 if the data was restored, and 1 if the restore was refused or superseded, and after --timeout.
 
 While Cluster API or a K3s provider is not running, or has just started, the status may be outdated. The command then prints
 a warning (in JSON: "providerProblem"), and keeps waiting.
 
 With -o json, the command prints one document per cluster when it ends. The key "result" is Restored, RestoreRefused,
-Superseded (the request was changed or the control plane was deleted) or Restoring (the command was interrupted).
+Superseded (the request was changed or the control plane was deleted) or Restoring (the command was interrupted or timed out).
+With --dry-run, each document has the keys "inProgress" and "note" instead.
 
 The command does not apply to a hosted control plane, which has no etcd snapshots. --all and --selector name the hosted clusters that they
 skip, and exit with 2 if one of those is unavailable.`,
@@ -80,6 +82,9 @@ skip, and exit with 2 if one of those is unavailable.`,
 	flags.BoolVar(&f.all, "all", false, "Restore all unavailable clusters in the namespace.")
 	flags.StringVarP(&f.selector, "selector", "l", "", "Restore the unavailable clusters that match this label selector, such as site=berlin.")
 	flags.BoolVarP(&f.allNamespaces, "all-namespaces", "A", false, "With --all or --selector: select Clusters in all namespaces.")
+	c.AddDryRunFlag(cmd, "Check the request, and print the snapshot that each cluster would get, without changing anything.")
+	cli.AddTimeoutFlag(cmd, &f.timeout)
+	cmd.PreRunE = func(*cobra.Command, []string) error { return cli.CheckTimeout(f.timeout) }
 	cli.CompleteFlag(cmd, "from", c.Completer(snapshotNames))
 	cmd.MarkFlagsMutuallyExclusive("all", "selector")
 	cmd.MarkFlagsMutuallyExclusive("all", "discard-current-data")
@@ -103,7 +108,7 @@ func restoreSnapshots(ctx context.Context, c *cli.Env, cmd *cobra.Command, f *re
 	var restores []*restoreTracker
 	var wanted []*target.Scope
 	prompt := !f.yes
-	follower := &cli.Follower{Progress: cmd.ErrOrStderr(), Providers: scopes[0].Client.WatchProviders()}
+	follower := &cli.Follower{Timeout: f.timeout, Progress: cmd.ErrOrStderr(), Providers: scopes[0].Client.WatchProviders()}
 	for _, s := range scopes {
 		follower.CheckProviders(ctx, cli.Reading{Cluster: s.Cluster})
 		if target.IsHosted(s.Cluster) {
@@ -132,6 +137,9 @@ func restoreSnapshots(ctx context.Context, c *cli.Env, cmd *cobra.Command, f *re
 				prompt = true
 			}
 		}
+	}
+	if c.DryRun() {
+		return errors.Join(failed, previewRestores(ctx, c, f, wanted, restores))
 	}
 	if len(wanted)+len(restores) == 0 {
 		return failed

@@ -27,14 +27,17 @@ func (s serverGroup) volumeWarnings(ctx context.Context) []string {
 	return s.VolumeWarnings(ctx, util.IsControlPlaneMachine)
 }
 
-func (s serverGroup) restart(ctx context.Context, now time.Time) (*output.Change, error) {
+func (s serverGroup) restart(ctx context.Context, now time.Time, suggestStatus bool) (*output.Change, error) {
 	if err := s.checkRestart(ctx, now); err != nil {
 		return nil, err
 	}
 	cp, after := s.Fields(), metav1.NewTime(now.UTC().Truncate(time.Second))
 	result := &output.Change{
 		Action: "restart", Kind: cp.Kind.Name, Field: "spec.rollout.after", Value: after.Format(time.RFC3339),
-		Note: s.restartEffect() + " To wait for the rollout, run: " + s.RolloutCommand("status"),
+		Note: s.restartEffect(),
+	}
+	if suggestStatus {
+		result.Note += " To wait for the rollout, run: " + s.RolloutCommand("status")
 	}
 	// For a Cluster with a topology, set rollout.after in the topology, because the topology controller would revert a direct
 	// change to the control plane. If the ClusterClass uses the v1beta1 or v1beta2 control plane API, the topology controller

@@ -3,9 +3,7 @@ package rollout
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -18,7 +16,9 @@ import (
 // rollable is a control plane or a MachineDeployment.
 type rollable interface {
 	Reference() target.Reference
-	restart(ctx context.Context, now time.Time) (*output.Change, error)
+
+	// restart sets rollout.after. With suggestStatus, the result's note names the command that waits for the rollout.
+	restart(ctx context.Context, now time.Time, suggestStatus bool) (*output.Change, error)
 	pause(ctx context.Context) (*output.Change, error)
 	resume(ctx context.Context) (*output.Change, error)
 
@@ -49,6 +49,9 @@ objects, and nothing is changed if a named object does not exist. With -o json, 
 	rolloutExample = `  # Replace every server of a control plane, and wait until that is done
   ROLLOUT restart kthreescontrolplane/my-cluster-control-plane
   ROLLOUT status kthreescontrolplane/my-cluster-control-plane`
+
+	waitHelp = `With --wait, the command then follows the rollout as "rollout status" does, and has the same exit codes. It prints the
+progress to standard error.`
 )
 
 // Command returns the parent of the restart, status, pause and resume commands. It is used both as "clusterctl k3s rollout"
@@ -60,6 +63,7 @@ func Command(c *cli.Env) *cobra.Command {
 }
 
 func restartCommand(c *cli.Env) *cobra.Command {
+	wait := &cli.WaitFlags{}
 	cmd := &cobra.Command{
 		Use: "restart", Short: "Replace every Machine in a rolling update, or restart K3s in place",
 		Long: `Replace every Machine of a control plane or a MachineDeployment in a rolling update, by setting spec.rollout.after to the
@@ -81,9 +85,11 @@ If the Cluster uses a ClusterClass, rollout.after is set where the topology cont
     control plane itself.
   - MachineDeployment: on the MachineDeployment itself, which preserves the
     ClusterClass's rollout strategy. If the Cluster's topology already sets
-    rollout.after for the MachineDeployment, it is updated there instead.`,
-		Example: `  # Replace the servers
-  ROLLOUT restart kthreescontrolplane/my-cluster-control-plane
+    rollout.after for the MachineDeployment, it is updated there instead.
+
+` + waitHelp,
+		Example: `  # Replace the servers, and wait for at most 30 minutes
+  ROLLOUT restart kthreescontrolplane/my-cluster-control-plane --wait --timeout 30m
 
   # Replace the workers of two MachineDeployments
   ROLLOUT restart machinedeployment my-cluster-md-0 my-cluster-md-1
@@ -91,11 +97,11 @@ If the Cluster uses a ClusterClass, rollout.after is set where the topology cont
   # Replace the workers of all MachineDeployments of a cluster
   ROLLOUT restart md -l cluster.x-k8s.io/cluster-name=my-cluster`,
 	}
-	return changeRollouts(c, cmd, func(ctx context.Context, r rollable) (*output.Change, error) {
+	return changeRollouts(c, cmd, wait, func(ctx context.Context, r rollable) (*output.Change, error) {
 		for _, warning := range r.volumeWarnings(ctx) {
 			fmt.Fprintf(cmd.ErrOrStderr(), "Warning: %s.\n", warning)
 		}
-		return r.restart(ctx, c.Now())
+		return r.restart(ctx, c.Now(), !wait.Enabled && !c.DryRun())
 	})
 }
 
@@ -109,41 +115,19 @@ to restart K3s for an in-place update finishes or rolls back that update.
 Pause a MachineDeployment by setting spec.paused. A paused MachineDeployment still scales, but does not roll out changes.`,
 		Example: `  ROLLOUT pause kthreescontrolplane/my-cluster-control-plane
   ROLLOUT pause machinedeployment/my-cluster-md-0`,
-	}, func(ctx context.Context, r rollable) (*output.Change, error) { return r.pause(ctx) })
+	}, nil, func(ctx context.Context, r rollable) (*output.Change, error) { return r.pause(ctx) })
 }
 
 func resumeCommand(c *cli.Env) *cobra.Command {
 	return changeRollouts(c, &cobra.Command{
 		Use: "resume", Short: "Resume a paused control plane or MachineDeployment",
 		Long: `Resume a control plane by removing the cluster.x-k8s.io/paused annotation. Resume a MachineDeployment by setting
-spec.paused to false and removing that annotation if it is present.`,
+spec.paused to false and removing that annotation if it is present.
+
+` + waitHelp,
 		Example: `  ROLLOUT resume kthreescontrolplane/my-cluster-control-plane
   ROLLOUT resume machinedeployment/my-cluster-md-0`,
-	}, func(ctx context.Context, r rollable) (*output.Change, error) { return r.resume(ctx) })
-}
-
-// changeRollouts configures cmd to call the apply function for each object selected on the command line. Nothing is changed
-// unless all objects exist. If apply fails for one object, the remaining objects are still processed.
-func changeRollouts(c *cli.Env, cmd *cobra.Command, apply func(context.Context, rollable) (*output.Change, error)) *cobra.Command {
-	return withRolloutArgs(c, cmd, func(ctx context.Context, m *target.Management, references []target.Reference) error {
-		// Find all objects before changing any, in case the user mistyped the kind. In "pause mdd a", both "mdd" and "a" are
-		// parsed as Cluster names. The lookup of Cluster mdd fails, so Cluster a is not paused by mistake.
-		var objects []rollable
-		for _, r := range references {
-			object, err := findRollable(ctx, m, r)
-			if err != nil {
-				return err
-			}
-			if !slices.ContainsFunc(objects, func(other rollable) bool { return other.Reference() == object.Reference() }) {
-				objects = append(objects, object)
-			}
-		}
-		var failed error
-		for _, object := range objects {
-			failed = errors.Join(failed, c.Report(apply(ctx, object)))
-		}
-		return failed
-	})
+	}, &cli.WaitFlags{}, func(ctx context.Context, r rollable) (*output.Change, error) { return r.resume(ctx) })
 }
 
 // withRolloutArgs adds the arguments and flags that select objects to a rollout command.

@@ -39,6 +39,16 @@ type rolloutWatcher struct {
 	failing bool
 }
 
+// Await follows the rollouts of objects that a command has just changed, as "rollout status" does. It prints only to the follower.
+func Await(ctx context.Context, c *cli.Env, follower *cli.Follower, m *target.Management, references ...target.Reference) error {
+	w := &rolloutWatcher{client: m, now: c.Now, out: follower.Progress, follower: follower, confirms: true, references: references}
+	// Leave the first reading to the polls, which retry. The change may already have restarted the only server of the management cluster.
+	for _, r := range references {
+		w.progress = append(w.progress, &rolloutProgress{Kind: r.Kind.Name, Namespace: m.Namespace, Name: r.Name, Message: "its state has not been read yet"})
+	}
+	return w.follow(ctx)
+}
+
 // start reads the initial state of each rollout. It does not retry, so that a wrong name or kubeconfig is reported immediately.
 func (w *rolloutWatcher) start(ctx context.Context) error {
 	for _, r := range w.references {
@@ -106,6 +116,10 @@ func (w *rolloutWatcher) wait(ctx context.Context) error {
 	if done, err := w.done(); done {
 		return err
 	}
+	return w.follow(ctx)
+}
+
+func (w *rolloutWatcher) follow(ctx context.Context) error {
 	rollout := cli.Operation{Name: "rollout", State: w.pending, Interrupted: "interrupted: the rollout continues", DelayFirstPoll: true}
 	return w.follower.Follow(ctx, rollout, w.poll)
 }

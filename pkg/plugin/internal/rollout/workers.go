@@ -85,7 +85,7 @@ func (g *workerGroup) paused() bool {
 	return ptr.Deref(g.deployment.Spec.Paused, false) || annotations.HasPaused(g.deployment)
 }
 
-func (g *workerGroup) restart(ctx context.Context, now time.Time) (*output.Change, error) {
+func (g *workerGroup) restart(ctx context.Context, now time.Time, suggestStatus bool) (*output.Change, error) {
 	switch planned := latest(g.deployment.Spec.Rollout.After.Time, g.topologyAfter()); {
 	case !g.deployment.DeletionTimestamp.IsZero():
 		return nil, fmt.Errorf("%s is being deleted", g)
@@ -100,7 +100,10 @@ func (g *workerGroup) restart(ctx context.Context, now time.Time) (*output.Chang
 	after := metav1.NewTime(now.UTC().Truncate(time.Second))
 	result := &output.Change{
 		Action: "restart", Kind: target.KindMachineDeployment.Name, Field: "spec.rollout.after", Value: after.Format(time.RFC3339),
-		Note: "All existing Machines will be replaced. To wait for the rollout, run: " + g.rolloutCommand("status"),
+		Note: "All existing Machines will be replaced.",
+	}
+	if suggestStatus {
+		result.Note += " To wait for the rollout, run: " + g.rolloutCommand("status")
 	}
 	if g.deployment.Spec.Rollout.Strategy.Type == clusterv1.OnDeleteMachineDeploymentStrategyType {
 		result.Note = onDeleteMessage + "."

@@ -3,6 +3,7 @@ package snapshots
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"math"
@@ -59,6 +60,9 @@ type savedSnapshot struct {
 
 	// Bucket is empty when the snapshot is only on the disk of a server.
 	Bucket string `json:"bucket,omitempty"`
+
+	// DryRun is true if no snapshot was saved. Name is then empty.
+	DryRun bool `json:"dryRun,omitempty"`
 }
 
 // Command returns the command "snapshots".
@@ -75,7 +79,7 @@ bucket. The control plane endpoint must be reachable from this computer.
 The command does not apply to a hosted control plane, which has no etcd snapshots.`,
 		cli.UnlessHosted(hostedSnapshots, func(ctx context.Context, s *target.Scope) error {
 			if save {
-				return c.Report(saveSnapshot(ctx, s, c.Now()))
+				return c.Report(saveSnapshot(ctx, s, c.Now(), c.DryRun()))
 			}
 			return c.Report(list(ctx, s))
 		}))
@@ -85,6 +89,13 @@ The command does not apply to a hosted control plane, which has no etcd snapshot
   # Save a snapshot now
   clusterctl k3s snapshots my-cluster --save`
 	cmd.Flags().BoolVar(&save, "save", false, "Save a snapshot now.")
+	c.AddDryRunFlag(cmd, "With --save: check the settings and print where the snapshot would be stored, without contacting the servers.")
+	cmd.PreRunE = func(*cobra.Command, []string) error {
+		if c.DryRun() && !save {
+			return errors.New("--dry-run applies only to --save: add --save, or remove --dry-run")
+		}
+		return nil
+	}
 	return cmd
 }
 
@@ -152,7 +163,7 @@ func sizeText(bytes int64) string {
 	return strconv.FormatFloat(math.Round(size*10)/10, 'f', -1, 64) + unit
 }
 
-func saveSnapshot(ctx context.Context, s *target.Scope, now time.Time) (*savedSnapshot, error) {
+func saveSnapshot(ctx context.Context, s *target.Scope, now time.Time, dryRun bool) (*savedSnapshot, error) {
 	if k3s.UsesDatastore(&s.KThrees().Spec.KThreesConfigSpec) {
 		return nil, fmt.Errorf("the servers of Cluster %s use an external datastore, and K3s can take snapshots only of embedded etcd", s.Cluster.Name)
 	}
@@ -170,15 +181,14 @@ func saveSnapshot(ctx context.Context, s *target.Scope, now time.Time) (*savedSn
 	if err != nil {
 		return nil, err
 	}
-	name, err := servers.SaveSnapshotWith(ctx, onDemandPrefix, settings)
-	if err != nil {
-		return nil, err
-	}
-	saved := &savedSnapshot{Namespace: s.Cluster.Namespace, Cluster: s.Cluster.Name, Name: name}
+	saved := &savedSnapshot{Namespace: s.Cluster.Namespace, Cluster: s.Cluster.Name, DryRun: dryRun}
 	if settings.Bucket != nil {
 		saved.Bucket = settings.Bucket.Bucket
 	}
-	return saved, nil
+	if !dryRun {
+		saved.Name, err = servers.SaveSnapshotWith(ctx, onDemandPrefix, settings)
+	}
+	return saved, err
 }
 
 // Text implements [cli.TextPrinter].
@@ -186,6 +196,10 @@ func (r *savedSnapshot) Text(w io.Writer) error {
 	where := "on a server's disk. The snapshot will be lost if that server is deleted"
 	if r.Bucket != "" {
 		where = "in bucket " + r.Bucket
+	}
+	if r.DryRun {
+		_, err := fmt.Fprintf(w, "Would save a snapshot of Cluster %s/%s %s.\n%s\n", r.Namespace, r.Cluster, where, output.DryRunNote)
+		return err
 	}
 	_, err := fmt.Fprintf(w, "Saved snapshot %s of Cluster %s/%s %s.\n", r.Name, r.Namespace, r.Cluster, where)
 	return err

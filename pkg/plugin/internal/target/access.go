@@ -49,6 +49,9 @@ type Access struct {
 	// Timeout limits each request. Zero means no limit.
 	Timeout time.Duration
 
+	// DryRun makes the API server validate each write without storing it.
+	DryRun bool
+
 	// Route changes the way in which requests reach the server, unless it is nil.
 	Route func(*rest.Config)
 }
@@ -102,7 +105,7 @@ func (a Access) Connect() (*Management, error) {
 	if err != nil {
 		return nil, fmt.Errorf("reading the namespace of the kubeconfig's context: %w", err)
 	}
-	c, err := client.New(restConfig, client.Options{Scheme: scheme()})
+	c, err := client.New(restConfig, client.Options{Scheme: scheme(), DryRun: &a.DryRun})
 	if err != nil {
 		return nil, fmt.Errorf("creating a client for the management cluster %s: %w", restConfig.Host, err)
 	}

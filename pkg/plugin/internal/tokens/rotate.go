@@ -26,8 +26,8 @@ const clockTolerance = time.Minute
 
 // rotateFlags holds the flags of "token rotate".
 type rotateFlags struct {
-	dryRun, yes, wait bool
-	timeout           time.Duration
+	yes, wait bool
+	timeout   time.Duration
 }
 
 // RotateCommand returns the command "rotate".
@@ -58,7 +58,7 @@ The command does not apply to a hosted control plane, whose tokens cannot be rot
 		cli.UnlessHosted(hostedRotation, func(ctx context.Context, s *target.Scope) error {
 			follower := &cli.Follower{Timeout: f.timeout, Progress: cmd.ErrOrStderr(), Providers: s.Client.WatchProviders()}
 			problem := follower.CheckProviders(ctx, cli.Reading{Cluster: s.Cluster})
-			if f.dryRun {
+			if c.DryRun() {
 				return previewRotation(ctx, c, s, problem)
 			}
 			return runRotation(ctx, c, cmd, f, s, follower)
@@ -73,7 +73,7 @@ The command does not apply to a hosted control plane, whose tokens cannot be rot
   # Rotate without a prompt, and wait for at most 30 minutes
   clusterctl k3s token rotate my-cluster --yes --timeout 30m`
 	flags := cmd.Flags()
-	flags.BoolVar(&f.dryRun, "dry-run", false, "Show what the rotation would do and what prevents it, without changing anything.")
+	c.AddDryRunFlag(cmd, "Show what the rotation would do and what prevents it, without changing anything.")
 	flags.BoolVarP(&f.yes, "yes", "y", false, "Skip the confirmation prompt.")
 	flags.BoolVar(&f.wait, "wait", true, "Wait until the rotation ends. If false, exit with 0 as soon as the operator has accepted the request.")
 	cli.AddTimeoutFlag(cmd, &f.timeout)

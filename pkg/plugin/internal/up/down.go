@@ -8,6 +8,7 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -20,7 +21,8 @@ import (
 // teardown is one call of "down".
 type teardown struct {
 	session
-	yes bool
+	yes, dryRun bool
+	timeout     time.Duration
 
 	blueprint      *blueprint
 	authorizations *authorizations
@@ -40,15 +42,24 @@ func (t *teardown) command(c *cli.Env) *cobra.Command {
 The command reads the hosts from the cluster's backup, from NAME.authorizations, and from the cluster if it is reachable. It
 names them before it prompts for confirmation. It erases only hosts that have a claim of this cluster, and deletes no backup.
 
-The exit code is 1 unless each host was verified to be clean. Run the command again when a missing host is back.`,
-		Example: `  # Remove the cluster whose files are in the current directory
+The exit code is 1 unless each host was verified to be clean, and after --timeout. Run the command again when a missing host is back.`,
+		Example: `  # Show which hosts would be erased
+  clusterctl k3s down lab --dry-run
+
+  # Remove the cluster whose files are in the current directory
   clusterctl k3s down lab`,
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := cli.CheckTimeout(t.timeout); err != nil {
+				return err
+			}
 			if err := t.begin(c, cmd, args); err != nil {
 				return err
 			}
 			defer t.end()
-			removed, err := t.down(cmd.Context(), func() error { return cli.Confirm(cmd.Context(), cmd) })
+			if t.dryRun {
+				return t.preview(cmd.Context())
+			}
+			removed, err := t.downWithin(cmd.Context(), func(ctx context.Context) error { return cli.Confirm(ctx, cmd) })
 			if err := c.Report(removed, err); err != nil || removed.isComplete() {
 				return err
 			}
@@ -56,8 +67,33 @@ The exit code is 1 unless each host was verified to be clean. Run the command ag
 		},
 	}
 	cmd.Flags().BoolVarP(&t.yes, "yes", "y", false, "Skip the confirmation prompt.")
+	cmd.Flags().BoolVar(&t.dryRun, "dry-run", false, "Check the hosts and print what would happen to each, without changing anything.")
+	cli.AddTimeoutFlag(cmd, &t.timeout)
 	t.addFlags(cmd)
 	return cmd
+}
+
+// preview runs the command up to its confirmation prompt, which precedes the first change.
+func (t *teardown) preview(ctx context.Context) error {
+	errPreviewed := errors.New("the dry run has ended")
+	t.yes = false // The flag would skip the prompt.
+	if _, err := t.downWithin(ctx, func(context.Context) error { return errPreviewed }); !errors.Is(err, errPreviewed) {
+		return err
+	}
+	_, err := fmt.Fprintln(t.progress, output.DryRunNote)
+	return err
+}
+
+func (t *teardown) downWithin(ctx context.Context, confirm func(context.Context) error) (removed *removal, _ error) {
+	follower := cli.Follower{Timeout: t.timeout}
+	operation := cli.Operation{Name: "removal of cluster " + t.name, State: func() string {
+		return strings.TrimSpace(t.progress.latest() + "\nTo continue, run the same command in this directory")
+	}}
+	err := follower.Run(ctx, operation, func(ctx context.Context) (err error) {
+		removed, err = t.down(ctx, func() error { return confirm(ctx) })
+		return err
+	})
+	return removed, err
 }
 
 func (t *teardown) down(ctx context.Context, confirm func() error) (*removal, error) {

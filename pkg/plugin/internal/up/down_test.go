@@ -170,3 +170,23 @@ func TestBelongsTo_DistinguishesClustersWhoseCAsShareARoot(t *testing.T) {
 	h.membership.ClusterID = "different"
 	assert.False(t, h.belongsTo(b), "the same supplied CAs")
 }
+
+func TestDown_ChangesNothingInADryRunOrAfterItsTimeout(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 1)
+	s.interrupt("-f ./lab.yaml --servers pi1", "Started the first server")
+	hosts, files := s.hostFiles(), s.files()
+	down := func(arguments string) (string, error) {
+		return s.execute((&teardown{session: session{systems: s.systems()}}).command, arguments, "y\n", "")
+	}
+
+	output, err := down("--dry-run --yes")
+	require.NoError(t, err, output)
+	assert.Contains(t, output, "pi1 (192.0.2.11:22): is ERASED\nThis was a dry run. Nothing was changed.\n")
+
+	_, err = down("--yes --timeout 1ns")
+	require.ErrorAs(t, err, new(*cli.TimeoutError))
+	assert.ErrorContains(t, err, "waiting for the removal of cluster lab")
+	assert.Equal(t, hosts, s.hostFiles())
+	assert.Equal(t, files, s.files())
+}

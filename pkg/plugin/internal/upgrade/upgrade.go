@@ -101,7 +101,7 @@ type upgradeOptions struct {
 	selector, version      string
 	maxParallel, stopAfter int
 	timeout                time.Duration
-	dryRun, all            bool
+	all                    bool
 }
 
 // Command returns the command "upgrade".
@@ -149,7 +149,7 @@ cluster would be refused.`,
 	flags.IntVar(&o.maxParallel, "max-parallel", 1, "The maximum number of clusters to upgrade at the same time.")
 	flags.IntVar(&o.stopAfter, "stop-after", 1, "Do not start any more upgrades once this many clusters have failed.")
 	flags.DurationVar(&o.timeout, "timeout", time.Hour, "Count a cluster as failed if it is not upgraded and healthy within this time.")
-	flags.BoolVar(&o.dryRun, "dry-run", false, "Check which clusters can be upgraded, without changing them.")
+	c.AddDryRunFlag(cmd, "Check which clusters can be upgraded, without changing them.")
 	flags.BoolVarP(&o.all, "all-namespaces", "A", false, "With --selector: select Clusters in all namespaces.")
 	return cmd
 }
@@ -217,8 +217,8 @@ func runUpgrade(ctx context.Context, c *cli.Env, progress io.Writer, o upgradeOp
 		result.Clusters = append(result.Clusters, planClusterUpgrade(ctx, m, client.ObjectKeyFromObject(&clusters[i]), o.version))
 	}
 	follower := &cli.Follower{Timeout: o.timeout, Progress: progress, Providers: m.WatchProviders()}
-	result.withholdUnconfirmed(ctx, follower, clusters, o.dryRun)
-	if !o.dryRun {
+	result.withholdUnconfirmed(ctx, follower, clusters, c.DryRun())
+	if !c.DryRun() {
 		// The result repeats the warnings, but only when it is too late to interrupt the command.
 		for _, cluster := range result.Clusters {
 			for _, warning := range cluster.Warnings {
@@ -230,13 +230,13 @@ func runUpgrade(ctx context.Context, c *cli.Env, progress io.Writer, o upgradeOp
 	if err := c.Print(result); err != nil {
 		return err
 	}
-	unfinished := !o.dryRun && result.anyInState(upgradePending, upgradeRunning)
+	unfinished := !c.DryRun() && result.anyInState(upgradePending, upgradeRunning)
 	switch {
 	case ctx.Err() != nil:
 		return errors.New("interrupted: rollouts that have started continue. Run the same command again to resume the upgrade")
 	case result.anyInState(upgradeRefused, upgradeFailed) || unfinished:
 		return cli.ErrNegativeResult
-	case o.dryRun && slices.ContainsFunc(result.Clusters, func(c *clusterUpgrade) bool { return c.State == upgradePending && c.Message != "" }):
+	case c.DryRun() && slices.ContainsFunc(result.Clusters, func(u *clusterUpgrade) bool { return u.State == upgradePending && u.Message != "" }):
 		return errors.New("some clusters could not be checked: see the message for each cluster in the output")
 	}
 	return nil
