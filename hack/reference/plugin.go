@@ -19,12 +19,12 @@ type command struct {
 	// path is the full command name, such as "clusterctl k3s token verify".
 	path, summary, description string
 
-	// sections maps each heading of cobra's help, such as "Flags", to the text below it.
+	// sections maps each heading of cobra's help, such as "Flags", to the text below it. "Commands" has all groups of subcommands.
 	sections map[string]string
 }
 
 var (
-	sectionHeading = regexp.MustCompile(`(?m)^(Usage|Examples|Available Commands|Flags|Global Flags):\n|^Use ".*`)
+	sectionHeading = regexp.MustCompile(`(?m)^(Usage|Examples|[A-Z][\w ]* Commands|Flags|Global Flags):\n|^Use ".*`)
 	subcommandLine = regexp.MustCompile(`(?m)^  (\S+) +(.*)$`)
 )
 
@@ -41,7 +41,7 @@ func pluginPage(ctx context.Context) (string, error) {
 	var commands strings.Builder
 	for _, c := range slices.Concat(k3s, rollout) {
 		// Omit the commands that duplicate those of the other plugin, and the groups that only list their subcommands.
-		isGroup := c.sections["Available Commands"] != ""
+		isGroup := c.sections["Commands"] != ""
 		if strings.HasPrefix(c.path, "clusterctl k3s rollout") || c.path == "clusterctl rollout completion" || isGroup && c.summary != "" {
 			continue
 		}
@@ -74,10 +74,16 @@ func readCommands(ctx context.Context, words []string, summary string) ([]comman
 	texts := sectionHeading.Split(help.String(), -1)
 	c.description = strings.TrimSpace(texts[0])
 	for i, heading := range sectionHeading.FindAllStringSubmatch(help.String(), -1) {
-		c.sections[heading[1]] = strings.TrimRight(texts[i+1], "\n")
+		if strings.HasSuffix(heading[1], " Commands") {
+			c.sections["Commands"] += texts[i+1]
+		} else {
+			c.sections[heading[1]] = strings.TrimRight(texts[i+1], "\n")
+		}
 	}
 	commands := []command{c}
-	for _, line := range subcommandLine.FindAllStringSubmatch(c.sections["Available Commands"], -1) {
+	subcommands := subcommandLine.FindAllStringSubmatch(c.sections["Commands"], -1)
+	slices.SortFunc(subcommands, func(a, b []string) int { return strings.Compare(a[1], b[1]) })
+	for _, line := range subcommands {
 		if line[1] == "help" {
 			continue
 		}
