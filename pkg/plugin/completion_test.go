@@ -2,6 +2,7 @@ package plugin_test
 
 import (
 	"bytes"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -39,6 +40,30 @@ func TestCompletion_OffersTheNamesInTheManagementCluster(t *testing.T) {
 		var out, errOut bytes.Buffer
 		args := slices.Concat([]string{"__complete", "--kubeconfig", f.kubeconfig, "-n", f.cluster.Namespace}, strings.Split(line, " "))
 		require.Zero(t, plugin.Run(t.Context(), args, &out, &errOut), errOut.String())
+		assert.Equal(t, want, strings.Join(strings.Fields(out.String()), " "), line)
+	}
+}
+
+func TestCompletion_OffersTheClustersWithABackupToUpAndDown(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for _, name := range []string{
+		"lab-20270101-000000.age", "lab-20270102-000000.age", "my-shop-20270101-000000.age",
+		"gone-20270101-000000.snapshot.age", "other.age", "Not a name-20270101-000000.age",
+	} {
+		require.NoError(t, os.WriteFile(name, nil, 0o600))
+	}
+	// The last line is cobra's directive: 4 offers no files, and 8 the files with the given extensions.
+	for line, want := range map[string]string{
+		"up ":                "lab my-shop :4",
+		"down m":             "my-shop :4",
+		"down lab ":          ":4",
+		"down lab --backup ": "age :8",
+		"up lab --snapshot ": "age :8",
+		"up lab -f ":         "yaml yml json :8",
+		"up lab --servers ":  ":4",
+	} {
+		var out, errOut bytes.Buffer
+		require.Zero(t, plugin.Run(t.Context(), strings.Split("__complete "+line, " "), &out, &errOut), errOut.String())
 		assert.Equal(t, want, strings.Join(strings.Fields(out.String()), " "), line)
 	}
 }

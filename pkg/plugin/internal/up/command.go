@@ -10,10 +10,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
+	"path/filepath"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
@@ -105,12 +108,47 @@ the previous servers.`,
 	flags.StringVar(&r.knownHosts, "known-hosts", "", "The file with the hosts' keys. Defaults to the files that ssh reads.")
 	flags.DurationVar(&r.timeout, "timeout", time.Hour, "How long to wait for the cluster. Zero means no limit.")
 	r.addFlags(cmd)
+	r.addCompletions(cmd)
+	cli.CompleteFlag(cmd, "snapshot", completeFiles("age"))
+	cli.CompleteFlag(cmd, "filename", completeFiles("yaml", "yml", "json"))
+	for _, flag := range []string{"servers", "workers", "endpoint", "version"} {
+		cli.CompleteFlag(cmd, flag, cobra.NoFileCompletions)
+	}
 	cmd.MarkFlagsMutuallyExclusive("filename", "endpoint")
 	cmd.MarkFlagsMutuallyExclusive("filename", "version")
 	for _, flag := range []string{"snapshot", "servers", "workers"} {
 		cmd.MarkFlagsMutuallyExclusive("cancel-recovery", flag)
 	}
 	return cmd
+}
+
+// addCompletions completes the argument and the flags that "up" and "down" share.
+func (s *session) addCompletions(cmd *cobra.Command) {
+	cmd.ValidArgsFunction = s.completeName
+	cli.CompleteFlag(cmd, "backup", completeFiles("age"))
+	cli.CompleteFlag(cmd, "timeout", cobra.NoFileCompletions)
+}
+
+// completeName offers the clusters that have a backup in the directory.
+func (s *session) completeName(_ *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
+	if len(args) > 0 {
+		return nil, cobra.ShellCompDirectiveNoFileComp
+	}
+	entries, err := os.ReadDir(filepath.Join(s.directory, "."))
+	if err != nil {
+		cobra.CompErrorln(err.Error())
+	}
+	names := sets.New[string]()
+	for _, entry := range entries {
+		if match := ownBackup.FindStringSubmatch(entry.Name()); match != nil && strings.HasPrefix(match[1], typed) && checkName(match[1:2]) == nil {
+			names.Insert(match[1])
+		}
+	}
+	return sets.List(names), cobra.ShellCompDirectiveNoFileComp
+}
+
+func completeFiles(extensions ...string) cobra.CompletionFunc {
+	return cobra.FixedCompletions(extensions, cobra.ShellCompDirectiveFilterFileExt)
 }
 
 func checkName(args []string) error {

@@ -70,6 +70,7 @@ The exit code is 1 unless each host was verified to be clean, and after --timeou
 	cmd.Flags().BoolVar(&t.dryRun, "dry-run", false, "Check the hosts and print what would happen to each, without changing anything.")
 	cli.AddTimeoutFlag(cmd, &t.timeout)
 	t.addFlags(cmd)
+	t.addCompletions(cmd)
 	return cmd
 }
 
