@@ -13,6 +13,15 @@ const helpWidth = 80
 
 func init() { cobra.AddTemplateFunc("wrappedFlags", wrappedFlags) }
 
+// addSection adds commands to parent, whose help lists them under the heading "TITLE Commands". Commands without a section are listed last.
+func addSection(parent *cobra.Command, title string, commands ...*cobra.Command) {
+	parent.AddGroup(&cobra.Group{ID: title, Title: title + " Commands:"})
+	for _, cmd := range commands {
+		cmd.GroupID = title
+	}
+	parent.AddCommand(commands...)
+}
+
 // formatHelp wraps the help texts of root and of all commands below it.
 func formatHelp(root *cobra.Command) {
 	root.SetUsageTemplate(strings.ReplaceAll(root.UsageTemplate(), ".FlagUsages |", " | wrappedFlags |"))

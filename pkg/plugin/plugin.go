@@ -93,13 +93,15 @@ func newRoot(p cli.Program, out io.Writer) *cobra.Command {
 }
 
 func k3sGroup(c *cli.Env, rolloutGroup *cobra.Command) *cobra.Command {
-	cmd := cli.Group("k3s", "Manage K3s control planes",
-		rolloutGroup, upgrade.Command(c), diff.Command(c), validate.Command(c), status.Command(c), snapshots.Command(c), restore.Command(c), backup.Command(c),
+	cmd := cli.Group("k3s", "Manage K3s control planes", versionCommand(c))
+	addSection(cmd, "Inspection", status.Command(c), diff.Command(c), validate.Command(c),
+		cli.Group("takeover", "Plan the migration from cluster-api-k3s to this operator", takeover.PlanCommand(c)))
+	addSection(cmd, "Maintenance", upgrade.Command(c), rolloutGroup,
 		cli.Group("certificates", "Rotate the certificate authorities", certificates.RotateCommand(c, rollout.Await)),
-		cli.Group("token", "Verify or rotate the join tokens", tokens.VerifyCommand(c), tokens.RotateCommand(c)),
-		up.Command(c, pluginVersion()), up.DownCommand(c),
-		cli.Group("hosts", "Describe existing hosts", hosts.GenerateCommand(c)),
-		cli.Group("takeover", "Plan the migration from cluster-api-k3s to this operator", takeover.PlanCommand(c)), versionCommand(c))
+		cli.Group("token", "Verify or rotate the join tokens", tokens.VerifyCommand(c), tokens.RotateCommand(c)))
+	addSection(cmd, "Backup and Recovery", backup.Command(c), snapshots.Command(c), restore.Command(c))
+	addSection(cmd, "Existing Host", up.Command(c, pluginVersion()), up.DownCommand(c),
+		cli.Group("hosts", "Describe existing hosts", hosts.GenerateCommand(c)))
 	cmd.Long = `Manage K3s control planes through the management cluster.
 
 Name a control plane directly or by its Cluster:
@@ -109,6 +111,9 @@ Name a control plane directly or by its Cluster:
   kthreeshostedcontrolplane/my-cluster-control-plane (or k3hcp/...)
 
 These commands do not apply to a hosted control plane, and exit with 2: diff, snapshots, restore, token rotate and takeover.
+
+Each command that changes a cluster has --dry-run. On a terminal, states are printed in color, except on Windows. To disable
+that, set the environment variable NO_COLOR.
 
 For an outage, see
 https://github.com/capk3s/capk3s/blob/main/docs/disaster-recovery.md`

@@ -32,10 +32,12 @@ func (m SeenMessages) Next(message string) []string {
 // Row prints a table row. Empty cells are printed as a dash.
 func Row(w io.Writer, cells ...string) {
 	for i, cell := range cells {
-		cells[i] = cmp.Or(OneLine(cell), "-")
+		cells[i] = cellText(cell)
 	}
 	fmt.Fprintln(w, strings.Join(cells, "\t"))
 }
+
+func cellText(s string) string { return cmp.Or(OneLine(s), "-") }
 
 // OneLine collapses white space to fit s into a table cell, and removes control characters, which a workload cluster could inject.
 func OneLine(s string) string {

@@ -112,6 +112,9 @@ func (r *restoreTracker) showProgress(follower *cli.Follower) {
 	if message == "" {
 		return
 	}
+	if r.hasEnded() {
+		message = output.PaletteFor(follower.Progress).Paint(output.Outcome(r.restored), message)
+	}
 	if retry := r.retryCommand(); retry != "" && !r.restored {
 		message += "\n  To retry the restore with the required fields set, run: " + retry
 	}

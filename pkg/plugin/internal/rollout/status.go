@@ -12,6 +12,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 )
 
@@ -40,18 +41,18 @@ type rolloutProgress struct {
 
 // Text implements [cli.TextPrinter].
 func (p *rolloutProgress) Text(w io.Writer) error {
-	_, err := fmt.Fprint(w, p.changesSince(&rolloutProgress{}))
+	_, err := fmt.Fprint(w, p.changesSince(&rolloutProgress{}, output.PaletteFor(w)))
 	return err
 }
 
 // changesSince returns the progress lines that differ from the previous state.
-func (p *rolloutProgress) changesSince(previous *rolloutProgress) string {
+func (p *rolloutProgress) changesSince(previous *rolloutProgress, palette output.Palette) string {
 	name := fmt.Sprintf("%s %q", strings.ToLower(p.Kind), p.Name)
 	if p.Complete {
-		return name + " successfully rolled out\n"
+		return fmt.Sprintf("%s %s\n", name, palette.Paint(output.Green, "successfully rolled out"))
 	}
 	if p.Stopped {
-		return fmt.Sprintf("%s rollout has stopped: %s\n", name, p.Message)
+		return fmt.Sprintf("%s %s: %s\n", name, palette.Paint(output.Red, "rollout has stopped"), p.Message)
 	}
 	lines := &strings.Builder{}
 	if p.Message != previous.Message {

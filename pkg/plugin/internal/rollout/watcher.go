@@ -167,13 +167,14 @@ func (w *rolloutWatcher) refresh(ctx context.Context) (err error) {
 func (w *rolloutWatcher) update(i int, progress *rolloutProgress) {
 	previous := w.progress[i]
 	w.progress[i] = progress
-	if progress.changesSince(previous) == "" {
+	palette := output.PaletteFor(w.out)
+	if progress.changesSince(previous, palette) == "" {
 		return
 	}
 	if w.printed != i {
 		previous = &rolloutProgress{Details: previous.Details}
 	}
-	fmt.Fprint(w.out, progress.changesSince(previous))
+	fmt.Fprint(w.out, progress.changesSince(previous, palette))
 	w.printed = i
 }
 
@@ -198,7 +199,7 @@ func (w *rolloutWatcher) pending() string {
 	}
 	for _, progress := range w.progress {
 		if !progress.Complete {
-			state.WriteString(progress.changesSince(&rolloutProgress{}))
+			state.WriteString(progress.changesSince(&rolloutProgress{}, output.Palette{}))
 		}
 	}
 	return strings.TrimSpace(state.String())

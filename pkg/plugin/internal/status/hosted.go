@@ -88,15 +88,17 @@ func (h *hostedStatus) summaryText(w io.Writer) {
 }
 
 // podsText prints the table of Pods. It prints nothing without Pods, because the user may only lack permission to list them.
-func (h *hostedStatus) podsText(w io.Writer, now time.Time) {
+func (h *hostedStatus) podsText(w io.Writer, palette output.Palette, now time.Time) {
 	if len(h.Pods) > 0 {
-		fmt.Fprint(w, "\nPOD\tNODE\tREADY\tRESTARTS\tAGE\n")
+		fmt.Fprintln(w)
+		palette.Line(w, "POD", "NODE", "READY", "RESTARTS", "AGE")
 	}
 	for _, p := range h.Pods {
 		name := p.Name
 		if p.Deleting {
 			name += " (being deleted)"
 		}
-		output.Row(w, name, p.Node, string(p.Ready), strconv.Itoa(int(p.Restarts)), duration.HumanDuration(now.Sub(p.Created.Time)))
+		palette.Row(w, output.Cell{Text: name}, output.Cell{Text: p.Node}, healthCell(p.Ready),
+			output.Cell{Text: strconv.Itoa(int(p.Restarts))}, output.Cell{Text: duration.HumanDuration(now.Sub(p.Created.Time))})
 	}
 }

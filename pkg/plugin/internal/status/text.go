@@ -25,6 +25,7 @@ func (s *status) Text(w io.Writer) error {
 		warnings = warnings[1:]
 	}
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	palette := output.PaletteFor(w)
 	seen := output.SeenMessages{}
 	fmt.Fprintf(t, "Cluster:\t%s/%s\n", s.Namespace, s.Cluster)
 	fmt.Fprintf(t, "Control plane:\t%s\n", s.ControlPlane)
@@ -44,7 +45,7 @@ func (s *status) Text(w io.Writer) error {
 		fmt.Fprint(t, "Being deleted:\tyes\n")
 	}
 	if s.RolloutStopped != "" {
-		fmt.Fprintf(t, "Rollout stopped:\t%s\n", s.RolloutStopped)
+		fmt.Fprintf(t, "Rollout stopped:\t%s\n", palette.Paint(output.Red, s.RolloutStopped))
 	}
 	for _, warning := range warnings {
 		fmt.Fprintf(t, "Warning:\t%s\n", warning)
@@ -58,23 +59,30 @@ func (s *status) Text(w io.Writer) error {
 	}
 
 	if s.Hosted != nil {
-		s.Hosted.podsText(t, s.now)
+		s.Hosted.podsText(t, palette, s.now)
 	} else {
-		s.serversText(t)
+		s.serversText(t, palette)
 	}
 	s.secretsText(t)
-	fmt.Fprint(t, "\nCONDITION\tSTATUS\tREASON\tSINCE\tMESSAGE\n")
+	s.conditionsText(t, palette, seen)
+	return t.Flush()
+}
+
+// conditionsText prints the table of conditions, without the messages that were already printed.
+func (s *status) conditionsText(w io.Writer, palette output.Palette, seen output.SeenMessages) {
+	fmt.Fprintln(w)
+	palette.Line(w, "CONDITION", "STATUS", "REASON", "SINCE", "MESSAGE")
 	for _, c := range s.Conditions {
 		first, others := "", seen.Next(c.Message)
 		if len(others) > 0 {
 			first, others = others[0], others[1:]
 		}
-		output.Row(t, c.Type, string(c.Status), c.Reason, duration.HumanDuration(s.now.Sub(c.LastTransitionTime.Time)), first)
+		since := duration.HumanDuration(s.now.Sub(c.LastTransitionTime.Time))
+		palette.Row(w, output.Cell{Text: c.Type}, conditionCell(c), output.Cell{Text: c.Reason}, output.Cell{Text: since}, output.Cell{Text: first})
 		for _, line := range others {
-			fmt.Fprintf(t, "\t\t\t\t%s\n", line)
+			palette.Line(w, "", "", "", "", line)
 		}
 	}
-	return t.Flush()
 }
 
 func (s *status) tokenText(w io.Writer) {
@@ -96,14 +104,16 @@ func (s *status) tokenText(w io.Writer) {
 	}
 }
 
-func (s *status) serversText(w io.Writer) {
-	fmt.Fprint(w, "\nMACHINE\tNODE\tVERSION\tREADY\tUP-TO-DATE\tETCD-MEMBER\tHEALTHY\n")
+func (s *status) serversText(w io.Writer, palette output.Palette) {
+	fmt.Fprintln(w)
+	palette.Line(w, "MACHINE", "NODE", "VERSION", "READY", "UP-TO-DATE", "ETCD-MEMBER", "HEALTHY")
 	for _, m := range s.Servers {
 		name := m.Machine
 		if m.Deleting {
 			name += " (being deleted)"
 		}
-		output.Row(w, name, m.Node, m.Version, string(m.Ready), string(m.UpToDate), m.Member, string(m.MemberHealthy))
+		palette.Row(w, output.Cell{Text: name}, output.Cell{Text: m.Node}, output.Cell{Text: m.Version},
+			healthCell(m.Ready), progressCell(m.UpToDate), output.Cell{Text: m.Member}, healthCell(m.MemberHealthy))
 	}
 }
 

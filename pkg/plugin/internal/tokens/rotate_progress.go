@@ -51,7 +51,8 @@ type rotationResult struct {
 // Text implements [cli.TextPrinter].
 func (r *rotationResult) Text(w io.Writer) error {
 	if r.Result != rotationUnfinished {
-		fmt.Fprintf(w, "%s: %s.\n", r.Result, strings.TrimSuffix(output.OneLine(r.Message), "."))
+		result := output.PaletteFor(w).Paint(output.Outcome(r.negative() == nil), r.Result)
+		fmt.Fprintf(w, "%s: %s.\n", result, strings.TrimSuffix(output.OneLine(r.Message), "."))
 	}
 	if r.Advice == "" {
 		return nil

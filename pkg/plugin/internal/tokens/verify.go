@@ -20,6 +20,7 @@ import (
 	"github.com/capk3s/capk3s/internal/token/tokenprobe"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/pkg/token"
@@ -47,7 +48,8 @@ type verification struct {
 
 // Text implements [cli.TextPrinter].
 func (v *verification) Text(w io.Writer) error {
-	_, err := fmt.Fprintf(w, "Cluster %s/%s: %s: %s.\n", v.Namespace, v.Cluster, v.Reason, strings.TrimSuffix(v.Message, "."))
+	reason := output.PaletteFor(w).Paint(output.Outcome(v.Valid), v.Reason)
+	_, err := fmt.Fprintf(w, "Cluster %s/%s: %s: %s.\n", v.Namespace, v.Cluster, reason, strings.TrimSuffix(v.Message, "."))
 	return err
 }
 

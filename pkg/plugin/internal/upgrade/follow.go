@@ -81,7 +81,8 @@ func upgradeCluster(ctx context.Context, m *target.Management, follower *cli.Fol
 // show prints the cluster's state, followed by a text that may be empty.
 func (c *clusterUpgrade) show(follower *cli.Follower, text string) {
 	cluster := c.Namespace + "/" + c.Cluster
-	follower.Show(cluster, strings.TrimSpace(fmt.Sprintf("%s: %s %s", cluster, c.State, output.OneLine(text))))
+	state := output.PaletteFor(follower.Progress).Paint(stateColors[c.State], c.State)
+	follower.Show(cluster, strings.TrimSpace(fmt.Sprintf("%s: %s %s", cluster, state, output.OneLine(text))))
 }
 
 // continueUpgrade advances a cluster's upgrade without blocking. It sets the version on the next objects to upgrade, and records

@@ -34,6 +34,10 @@ const (
 	upgradeFailed  = "Failed"
 )
 
+var stateColors = map[string]output.Color{
+	upgradePending: output.Default, upgradeRunning: output.Yellow, upgradeDone: output.Green, upgradeRefused: output.Red, upgradeFailed: output.Red,
+}
+
 // fleetUpgrade is the result of "upgrade": the state of each selected cluster.
 type fleetUpgrade struct {
 	Version  string            `json:"version"`
@@ -71,13 +75,15 @@ type clusterUpgrade struct {
 // Text implements [cli.TextPrinter].
 func (u *fleetUpgrade) Text(w io.Writer) error {
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	fmt.Fprint(table, "CLUSTER\tFROM\tTO\tSTATE\tMESSAGE\n")
+	palette := output.PaletteFor(w)
+	palette.Line(table, "CLUSTER", "FROM", "TO", "STATE", "MESSAGE")
 	for _, c := range u.Clusters {
 		message := c.Message
 		if c.State == upgradePending {
 			message = cmp.Or(message, c.Note)
 		}
-		output.Row(table, c.Namespace+"/"+c.Cluster, c.From, u.Version, c.State, message)
+		palette.Row(table, output.Cell{Text: c.Namespace + "/" + c.Cluster}, output.Cell{Text: c.From}, output.Cell{Text: u.Version},
+			output.Cell{Text: c.State, Color: stateColors[c.State]}, output.Cell{Text: message})
 	}
 	for _, c := range u.Clusters {
 		for _, warning := range c.Warnings {
