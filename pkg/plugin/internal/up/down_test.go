@@ -182,7 +182,8 @@ func TestDown_ChangesNothingInADryRunOrAfterItsTimeout(t *testing.T) {
 
 	output, err := down("--dry-run --yes")
 	require.NoError(t, err, output)
-	assert.Contains(t, output, "pi1 (192.0.2.11:22): is ERASED\nThis was a dry run. Nothing was changed.\n")
+	assert.Contains(t, output, "pi1 (192.0.2.11:22): is ERASED\n")
+	assert.Regexp(t, `\nThis was a dry run\. Nothing was changed\.\n$`, output)
 
 	_, err = down("--yes --timeout 1ns")
 	require.ErrorAs(t, err, new(*cli.TimeoutError))
