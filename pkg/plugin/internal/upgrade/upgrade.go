@@ -8,7 +8,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"sync"
+	"sync/atomic"
 	"text/tabwriter"
 	"time"
 
@@ -33,6 +33,10 @@ const (
 	upgradeRefused = "Refused"
 	upgradeFailed  = "Failed"
 )
+
+var stateColors = map[string]output.Color{
+	upgradePending: output.Default, upgradeRunning: output.Yellow, upgradeDone: output.Green, upgradeRefused: output.Red, upgradeFailed: output.Red,
+}
 
 // fleetUpgrade is the result of "upgrade": the state of each selected cluster.
 type fleetUpgrade struct {
@@ -71,13 +75,15 @@ type clusterUpgrade struct {
 // Text implements [cli.TextPrinter].
 func (u *fleetUpgrade) Text(w io.Writer) error {
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	fmt.Fprint(table, "CLUSTER\tFROM\tTO\tSTATE\tMESSAGE\n")
+	palette := output.PaletteFor(w)
+	palette.Line(table, "CLUSTER", "FROM", "TO", "STATE", "MESSAGE")
 	for _, c := range u.Clusters {
 		message := c.Message
 		if c.State == upgradePending {
 			message = cmp.Or(message, c.Note)
 		}
-		output.Row(table, c.Namespace+"/"+c.Cluster, c.From, u.Version, c.State, message)
+		palette.Row(table, output.Cell{Text: c.Namespace + "/" + c.Cluster}, output.Cell{Text: c.From}, output.Cell{Text: u.Version},
+			output.Cell{Text: c.State, Color: stateColors[c.State]}, output.Cell{Text: message})
 	}
 	for _, c := range u.Clusters {
 		for _, warning := range c.Warnings {
@@ -101,7 +107,7 @@ type upgradeOptions struct {
 	selector, version      string
 	maxParallel, stopAfter int
 	timeout                time.Duration
-	dryRun, all            bool
+	all                    bool
 }
 
 // Command returns the command "upgrade".
@@ -149,7 +155,7 @@ cluster would be refused.`,
 	flags.IntVar(&o.maxParallel, "max-parallel", 1, "The maximum number of clusters to upgrade at the same time.")
 	flags.IntVar(&o.stopAfter, "stop-after", 1, "Do not start any more upgrades once this many clusters have failed.")
 	flags.DurationVar(&o.timeout, "timeout", time.Hour, "Count a cluster as failed if it is not upgraded and healthy within this time.")
-	flags.BoolVar(&o.dryRun, "dry-run", false, "Check which clusters can be upgraded, without changing them.")
+	c.AddDryRunFlag(cmd, "Check which clusters can be upgraded, without changing them.")
 	flags.BoolVarP(&o.all, "all-namespaces", "A", false, "With --selector: select Clusters in all namespaces.")
 	return cmd
 }
@@ -216,43 +222,38 @@ func runUpgrade(ctx context.Context, c *cli.Env, progress io.Writer, o upgradeOp
 	for i := range clusters {
 		result.Clusters = append(result.Clusters, planClusterUpgrade(ctx, m, client.ObjectKeyFromObject(&clusters[i]), o.version))
 	}
-	providers := m.WatchProviders()
-	checkProviders(ctx, providers, result, clusters, o.dryRun, progress)
-	if !o.dryRun {
+	follower := &cli.Follower{Timeout: o.timeout, Progress: progress, Providers: m.WatchProviders()}
+	result.withholdUnconfirmed(ctx, follower, clusters, c.DryRun())
+	if !c.DryRun() {
 		// The result repeats the warnings, but only when it is too late to interrupt the command.
 		for _, cluster := range result.Clusters {
 			for _, warning := range cluster.Warnings {
 				fmt.Fprintf(progress, "Warning: %s/%s: %s.\n", cluster.Namespace, cluster.Cluster, output.OneLine(warning))
 			}
 		}
-		upgradeFleet(ctx, m, providers, result, o, progress)
+		upgradeFleet(ctx, m, follower, result, o)
 	}
 	if err := c.Print(result); err != nil {
 		return err
 	}
-	unfinished := !o.dryRun && result.anyInState(upgradePending, upgradeRunning)
+	unfinished := !c.DryRun() && result.anyInState(upgradePending, upgradeRunning)
 	switch {
 	case ctx.Err() != nil:
 		return errors.New("interrupted: rollouts that have started continue. Run the same command again to resume the upgrade")
 	case result.anyInState(upgradeRefused, upgradeFailed) || unfinished:
 		return cli.ErrNegativeResult
-	case o.dryRun && slices.ContainsFunc(result.Clusters, func(c *clusterUpgrade) bool { return c.State == upgradePending && c.Message != "" }):
+	case c.DryRun() && slices.ContainsFunc(result.Clusters, func(u *clusterUpgrade) bool { return u.State == upgradePending && u.Message != "" }):
 		return errors.New("some clusters could not be checked: see the message for each cluster in the output")
 	}
 	return nil
 }
 
-// checkProviders warns if the plans that were just made may rest on an outdated status. A cluster that appears to be up to date then
-// counts as upgrading, so that the command waits for it. clusters has the order of fleet.Clusters.
-func checkProviders(ctx context.Context, providers *target.ProviderWatch, fleet *fleetUpgrade, clusters []clusterv1.Cluster, dryRun bool, progress io.Writer) {
+// withholdUnconfirmed counts a cluster that appears to be up to date as upgrading if its status may be outdated, so that the command
+// waits for it. clusters has the order of u.Clusters.
+func (u *fleetUpgrade) withholdUnconfirmed(ctx context.Context, follower *cli.Follower, clusters []clusterv1.Cluster, dryRun bool) {
 	read := time.Now()
-	for i, c := range fleet.Clusters {
-		if c.State == upgradeDone && !dryRun {
-			c.ProviderProblem = providers.ConfirmSince(ctx, read, &clusters[i])
-		} else {
-			c.ProviderProblem = providers.Problem(ctx, &clusters[i])
-		}
-		providers.Warn(progress, c.ProviderProblem)
+	for i, c := range u.Clusters {
+		c.ProviderProblem = follower.CheckProviders(ctx, cli.Reading{Cluster: &clusters[i], Succeeded: c.State == upgradeDone && !dryRun, Time: read})
 		if c.State == upgradeDone && c.ProviderProblem != "" {
 			c.State, c.Message = upgradeRunning, target.WaitingForProviders
 		}
@@ -260,26 +261,12 @@ func checkProviders(ctx context.Context, providers *target.ProviderWatch, fleet 
 }
 
 // upgradeFleet upgrades the clusters until --stop-after of them have failed, and records each cluster's state in fleet.
-func upgradeFleet(ctx context.Context, m *target.Management, providers *target.ProviderWatch, fleet *fleetUpgrade, o upgradeOptions, progress io.Writer) {
-	var mutex sync.Mutex
-	failures := 0
+func upgradeFleet(ctx context.Context, m *target.Management, follower *cli.Follower, fleet *fleetUpgrade, o upgradeOptions) {
+	var failures atomic.Int64
 	for _, c := range fleet.Clusters {
 		if c.State == upgradeFailed {
-			failures++
+			failures.Add(1)
 		}
-	}
-	report := func(c *clusterUpgrade) {
-		mutex.Lock()
-		defer mutex.Unlock()
-		if c.State == upgradeFailed {
-			failures++
-		}
-		fmt.Fprintln(progress, output.OneLine(fmt.Sprintf("%s/%s: %s %s", c.Namespace, c.Cluster, c.State, c.Message)))
-	}
-	stopped := func() bool {
-		mutex.Lock()
-		defer mutex.Unlock()
-		return ctx.Err() != nil || failures >= o.stopAfter
 	}
 	// Resume the upgrades left in progress by an interrupted run before starting new ones. If the target version is broken, the
 	// resumed upgrades will fail before any more clusters are affected.
@@ -291,9 +278,14 @@ func upgradeFleet(ctx context.Context, m *target.Management, providers *target.P
 				continue
 			}
 			wave.Go(func() error {
-				if !stopped() {
-					upgradeCluster(ctx, m, providers, c, o, report)
+				if ctx.Err() != nil || int(failures.Load()) >= o.stopAfter {
+					return nil
 				}
+				upgradeCluster(ctx, m, follower, c, o.version)
+				if c.State == upgradeFailed {
+					failures.Add(1)
+				}
+				c.show(follower, c.Message)
 				return nil // Failures are recorded in the cluster's state.
 			})
 		}
