@@ -1,6 +1,10 @@
 package bootdata
 
-import _ "embed"
+import (
+	_ "embed"
+
+	"github.com/capk3s/capk3s/internal/nodetask/k3sunit"
+)
 
 const (
 	// etcdOnlyPath is outside [Dir], because the kubelet and the controllers can exit after the bootstrap has ended.
@@ -11,9 +15,9 @@ const (
 )
 
 //go:embed etcd_only.sh
-var etcdOnlySource []byte
+var etcdOnlySource string
 
-var etcdOnlyScript = compact(etcdOnlySource)
+var etcdOnlyScript = compact([]byte(k3sunit.Functions + etcdOnlySource))
 
 // etcdOnlyFiles returns the script and the systemd drop-in that keep a joining server's etcd member running if K3s keeps exiting.
 //

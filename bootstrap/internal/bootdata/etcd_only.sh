@@ -17,14 +17,14 @@ if [ $((count % 2)) = 1 ] && [ -e $done ] && is_old $done && is_old "$starts"; t
 fi
 count=$((count < 8 ? count + 1 : 7))
 # After a reboot or "systemctl restart", the cause may have been removed.
-[ "$(systemctl show --value --property=NRestarts k3s)" != 0 ] || count=1
+[ "$(unit_property k3s NRestarts)" != 0 ] || count=1
 echo $count >"$starts"
 [ $((count % 2)) = 0 ] || exit 0
 
 # The exit may have had a temporary cause, so K3s is tried again. The delay grows, because each attempt interrupts this member.
 minutes=$((1 << (count - 1)))
 echo "k3s-etcd-only: K3s has exited soon after its start. Running only etcd for $minutes minutes, to keep the quorum" >&2
-k3s=$(systemctl show --value --property=ExecStart k3s | sed -n 's/^{ path=\([^ ]*\) .*/\1/p')
+k3s=$(unit_program k3s)
 # The loopback address keeps load balancers away, and shows the operator that only etcd runs.
 timeout $((minutes * 60)) "$k3s" server --server= --bind-address=127.0.0.1 --disable-agent --disable-apiserver \
 	--disable-controller-manager --disable-scheduler --disable-cloud-controller --disable=servicelb --etcd-disable-snapshots &

@@ -40,6 +40,7 @@ func TestStage_RefusesWhatWouldDefeatTheSelector(t *testing.T) {
 		"config flag":           {files{execStart: taskhost.ExecStart("server -c /etc/hidden.yaml")}, "passes --config"},
 		"log flag":              {files{execStart: taskhost.ExecStart("server --log /hidden")}, "passes --log"},
 		"wrapper":               {files{execStart: "{ path=/opt/start ; argv[]=/opt/start /usr/bin/k3s ; }"}, "through a different program"},
+		"wrapper script":        {files{execStart: "{ path=/etc/k3s ; argv[]=/etc/k3s server ; }", "/etc/k3s": "#!/bin/sh\n"}, "through a different program"},
 		"environment":           {files{taskhost.Properties + "Environment": "A=b K3S_TOKEN_FILE=/hidden"}, "Environment of k3s.service sets K3S_TOKEN_FILE"},
 		"environment file":      {files{envFile: "K3S_AGENT_TOKEN_FILE='/hidden'\n"}, envFile + " sets K3S_TOKEN_FILE or"},
 		"systemd's environment": {files{taskhost.Properties + "manager": "K3S_CONFIG_FILE=/hidden\n"}, "of systemd sets K3S_CONFIG_FILE"},

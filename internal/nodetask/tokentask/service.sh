@@ -1,9 +1,5 @@
 # These functions check k3s.service. Its command line and environment may contain secrets, so messages never quote them.
 
-property() {
-	systemctl show --value --property="$1" k3s.service
-}
-
 # check_environment SOURCE TEXT checks variables, and the flags that ExecStart may take from them.
 check_environment() {
 	if printf '%s\n' "$2" | grep -Eq "(^|[[:space:]\"'])K3S_(AGENT_)?TOKEN_FILE=[\"']?[^[:space:]\"']"; then
@@ -12,7 +8,7 @@ check_environment() {
 	if printf '%s\n' "$2" | grep -Eo "K3S_CONFIG_FILE=[\"']?[^[:space:]\"']+" | tr -d "\"'" | grep -Fqvx "K3S_CONFIG_FILE=$config"; then
 		unsupported "$1 sets K3S_CONFIG_FILE. Remove the variable, and use $config."
 	fi
-	case $command in
+	case $arguments in
 	*'$'*) check_flags "$1" "$2" ;;
 	esac
 }
@@ -35,27 +31,26 @@ check_flags() {
 check_service() {
 	# The checks apply to the unit files as the next boot would read them.
 	systemctl daemon-reload
-	[ "$(property LoadState)" = loaded ] || unsupported "The host has no k3s.service. Token rotation requires the unit of K3s' install script."
-	[ "$(property Type)" = notify ] || unsupported "k3s.service does not report when K3s is ready. Set Type=notify in the unit."
+	[ "$(unit_property k3s.service LoadState)" = loaded ] || unsupported "The host has no k3s.service. Token rotation requires the unit of K3s' install script."
+	[ "$(unit_property k3s.service Type)" = notify ] || unsupported "k3s.service does not report when K3s is ready. Set Type=notify in the unit."
 	[ -e "$TASK_DATA_DIR/server/token" ] ||
 		unsupported "$TASK_DATA_DIR/server/token does not exist. Make sure that agentConfig.dataDir matches the host."
 
-	command=$(property ExecStart)
-	case ${command%% ;*} in
-	*/k3s) ;;
-	*) unsupported "k3s.service starts K3s through a different program, which could override the new tokens. Run k3s directly in ExecStart." ;;
-	esac
-	check_flags "ExecStart of k3s.service" "$command"
-	check_environment "Environment of k3s.service" "$(property Environment)"
+	runs_k3s_directly k3s.service ||
+		unsupported "k3s.service starts K3s through a different program, which could override the new tokens. Run k3s directly in ExecStart."
+	arguments=$(unit_arguments k3s.service)
+	# The patterns expect a space after a flag.
+	check_flags "ExecStart of k3s.service" "$arguments "
+	check_environment "Environment of k3s.service" "$(unit_property k3s.service Environment)"
 	check_environment "The environment of systemd" "$(systemctl show-environment)"
-	property EnvironmentFiles | while IFS= read -r pattern; do
+	unit_property k3s.service EnvironmentFiles | while IFS= read -r pattern; do
 		IFS=
 		for file in ${pattern% (ignore_errors=*}; do
 			[ ! -f "$file" ] || check_environment "$file" "$(grep -v '^[[:space:]]*[#;]' "$file")"
 		done
 	done
 
-	for file in $(property DropInPaths); do
+	for file in $(unit_property k3s.service DropInPaths); do
 		if [ "$file" != "$backdating_unit" ] && sorts_after "${file##*/}" "${selector_unit##*/}" &&
 			grep -Eq '^[[:space:]]*(ExecStartPre|ExecStartPost|Restart|StartLimit[A-Za-z]*)[[:space:]]*=' "$file"; then
 			unsupported "$file could disable the operator's drop-ins. Rename it so that it sorts before ${selector_unit##*/}."

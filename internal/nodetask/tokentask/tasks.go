@@ -11,6 +11,7 @@ import (
 	"maps"
 
 	"github.com/capk3s/capk3s/internal/nodetask"
+	"github.com/capk3s/capk3s/internal/nodetask/k3sunit"
 	"github.com/capk3s/capk3s/internal/nodetask/virtualip"
 )
 
@@ -81,7 +82,7 @@ func Stage(id string, previous, next Pair) nodetask.Task {
 	inputs := both(previous, next)
 	inputs["selector.sh"] = []byte(nodetask.FileFunctions + stateFunctions + selectorScript)
 	inputs["selector.conf"] = []byte(selectorDropIn)
-	return nodetask.Task{ID: id, Script: script(configFunctions + serviceFunctions + stageScript), Inputs: inputs}
+	return nodetask.Task{ID: id, Script: script(k3sunit.Functions + configFunctions + serviceFunctions + stageScript), Inputs: inputs}
 }
 
 // Restart restarts K3s with next, unless it already runs with next, and waits until it is ready. It fails with NotStagedReason or

@@ -12,10 +12,6 @@ unsupported() {
 	fail UnsupportedHost "$1"
 }
 
-property() {
-	systemctl show --value --property="$1" "$unit"
-}
-
 # version_of BINARY prints the version of K3s, or nothing. K3s begins its output with the name of its file.
 version_of() {
 	timeout 60 "$1" --version | sed -n '1s/^.* version \(v[0-9][A-Za-z0-9.+-]*\).*/\1/p'
@@ -25,13 +21,10 @@ version_of() {
 find_binary() {
 	# The checks apply to the unit files as the next boot would read them.
 	systemctl daemon-reload
-	[ "$(property LoadState)" = loaded ] || unsupported "The host has no $unit. In-place updates require the unit of K3s' install script."
-	program=$(property ExecStart | sed -n '1s/^{ path=\([^;]*\) ; .*/\1/p')
-	case $program in
+	[ "$(unit_property "$unit" LoadState)" = loaded ] || unsupported "The host has no $unit. In-place updates require the unit of K3s' install script."
 	# Replacing a wrapper script would lose its flags and variables.
-	/*/k3s) binary=$(readlink -f "$program") && [ -f "$binary" ] && ! head -c 2 "$binary" | grep -q '#!' ;;
-	*) false ;;
-	esac || unsupported "$unit does not run a k3s binary directly. Set ExecStart to the absolute path of the binary."
+	{ runs_k3s_directly "$unit" && binary=$(readlink -f "$(unit_program "$unit")") && [ -f "$binary" ]; } ||
+		unsupported "$unit does not run a k3s binary directly. Set ExecStart to the absolute path of the binary."
 	installed=$(version_of "$binary")
 	[ -n "$installed" ] || unsupported "$binary does not report a K3s version. Run k3s --version on the host."
 	[ -e "$kubeconfig" ] || unsupported "$kubeconfig does not exist. Make sure that agentConfig.dataDir matches the host."
@@ -110,7 +103,7 @@ check_rewindable() {
 }
 
 check_guard() {
-	property ExecStartPre | grep -Fq "$state/phase.exchanging" ||
+	unit_property "$unit" ExecStartPre | grep -Fq "$state/phase.exchanging" ||
 		unsupported "$unit ignores ExecStartPre in the drop-in $guard. Rename any drop-in that resets ExecStartPre so that it sorts earlier."
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/capk3s/capk3s/internal/nodetask/k3sunit"
 	"github.com/capk3s/capk3s/test/taskhost"
 )
 
@@ -47,7 +48,7 @@ func TestLastError_QuotesNoSecret(t *testing.T) {
 	h.Write("/etc/systemd/system/k3s.service.env", "HTTPS_PROXY='http://user:swordfish@proxy'\n")
 	h.Write(taskhost.Properties+"Environment", "K3S_TOKEN=letmein\n")
 	h.Write(serverDir+"cred/passwd", "rotated,node,node,k3s:agent\n")
-	script := "set -eu; export LC_ALL=C; TASK_DATA_DIR=" + taskhost.DataDir + " unit=k3s.service\n" + logFunctions + "last_error 100"
+	script := "set -eu; export LC_ALL=C; TASK_DATA_DIR=" + taskhost.DataDir + " unit=k3s.service\n" + k3sunit.Functions + logFunctions + "last_error 100"
 	for name, tc := range map[string]struct{ log, want string }{
 		"no error":       {logTime + `level=error msg="Failed to connect"`, ""},
 		"earlier error":  {"\n99 " + fatal + `before the update"`, ""},

@@ -8,9 +8,10 @@ setting_words() {
 	{
 		find -L /etc/rancher/k3s "$TASK_DATA_DIR/server/token" -type f ! -name k3s.yaml -exec grep -h '' {} +
 		cut -d , -f 1 "$TASK_DATA_DIR/server/cred/passwd"
-		systemctl show --value --property=ExecStart "$unit" | sed 's/^.*argv\[\]=[^ ]* [^ ]*//; s/ ; ignore_errors=.*//'
-		systemctl show --value --property=Environment "$unit"
-		systemctl show --value --property=EnvironmentFiles "$unit" | while IFS= read -r file; do
+		# The first argument is the role.
+		unit_arguments "$unit" | sed 's/^ [^ ]*//'
+		unit_property "$unit" Environment
+		unit_property "$unit" EnvironmentFiles | while IFS= read -r file; do
 			grep -h '' "${file% (ignore_errors=*}"
 		done
 	} 2>/dev/null | sed -E '/^[[:space:]]*#/d; s/^[-[:space:]"]*[A-Za-z0-9_+-]*"?(: |:$|=)//; s/--[a-z0-9-]*=//g; s/K10[0-9a-f]*::[a-z]*://' |

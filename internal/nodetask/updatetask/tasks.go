@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/capk3s/capk3s/internal/nodetask"
+	"github.com/capk3s/capk3s/internal/nodetask/k3sunit"
 	"github.com/capk3s/capk3s/internal/nodetask/virtualip"
 )
 
@@ -166,7 +167,7 @@ func Finish(id string) nodetask.Task {
 
 // script joins the parts of a task's script, preceded by the functions that all tasks share.
 func script(parts ...string) []byte {
-	return []byte(stateFunctions + databaseFunctions + strings.Join(parts, ""))
+	return []byte(k3sunit.Functions + stateFunctions + databaseFunctions + strings.Join(parts, ""))
 }
 
 // inputs returns the inputs that Stage and Switch share.

@@ -34,7 +34,7 @@ vip_hand_over() (
 	held=$(ip -o address show to "$address" 2>/dev/null | sed -En '1s/^[^ ]+ ([^ ]+) +[^ ]+ ([^ ]+).*/\2 dev \1/p')
 	[ -n "$held" ] && [ "$(setting cp_enable false)" = true ] || exit
 	export K3S_DATA_DIR="$1" KUBECONFIG="$1/server/cred/admin.kubeconfig"
-	k3s=$(systemctl show --value --property=ExecStart k3s | sed -n 's/^{ path=\([^ ]*\) .*/\1/p')
+	k3s=$(unit_program k3s)
 	lease=lease/$(setting vip_leasename plndr-cp-lock)
 	[ "$(kube get nodes --selector=node-role.kubernetes.io/control-plane --output=name | wc -l)" -gt 1 ] || exit
 

@@ -8,12 +8,14 @@ import (
 	"strings"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/nodetask/k3sunit"
 )
 
-// Function defines the shell function "hand_over_virtual_ip DATA-DIR".
-//
 //go:embed hand_over.sh
-var Function string
+var handOver string
+
+// Function defines the shell function "hand_over_virtual_ip DATA-DIR".
+var Function = k3sunit.Functions + handOver
 
 // NodeIP defines the shell function "node_ip_settings DATA-DIR", which prints the content for the drop-in file $node_ip_file.
 //
