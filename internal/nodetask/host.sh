@@ -1,5 +1,5 @@
 # The operator sends this script through the Pod, sets $data, and calls one of probe, run, status, read_files and clean. The last status
-# line of the output counts: "Absent", "Pending MESSAGE", "Running", "Succeeded", "Failed REASON MESSAGE" or "Error MESSAGE".
+# in the report counts: "Absent", "Pending MESSAGE", "Running", "Succeeded", "Failed REASON MESSAGE" or "Error MESSAGE".
 : "${data:?}"
 base=$data/capk3s
 task=$base/task
@@ -8,10 +8,6 @@ units=/etc/systemd/system
 
 # The connection ends if a task restarts K3s. That must not interrupt this script.
 trap '' PIPE
-
-report() {
-	printf '%s\n' "$*" || true
-}
 
 fail() {
 	report Error "$2"
@@ -131,10 +127,12 @@ await_result() {
 		systemctl stop "$unit"
 		remove "$task/inputs"
 	fi
-	cat "$task/result"
+	# An earlier release may have installed the task, so the file has only the status, without the prefix of a report.
+	result=$(cat "$task/result")
+	report "$result"
 }
 
-# read_files LIMIT PATH... prints a line for each file, and then a status with the checksum of those lines. A line is "-" for a missing
+# read_files LIMIT PATH... reports a line for each file, and then a status with the checksum of those lines. A line is "-" for a missing
 # file, or "=" and the content in base64.
 read_files() {
 	limit=$1 size=0 lines=
@@ -151,7 +149,8 @@ read_files() {
 "
 	done
 	checksum=$(printf %s "$lines" | sha256sum)
-	printf '%sSucceeded %s\n' "$lines" "${checksum%% *}"
+	printf %s "$lines" | report_each file
+	report Succeeded "${checksum%% *}"
 }
 
 clean() {

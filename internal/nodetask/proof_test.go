@@ -128,8 +128,9 @@ func respond(t *testing.T, output []byte) Shell {
 // A server's output is believed only after a proof, which the fuzzer cannot guess. A worker's output must not cause a panic.
 func FuzzShell_Output(f *testing.F) {
 	for _, seed := range []string{
-		"", "\n", "Succeeded\n", "Failed\n", "Error \n", "=dGV4dA==\n-\nSucceeded 00\n", "=\nSucceeded\n", "\xff\nRunning \xff\n",
-		strings.Repeat("0", 64) + "\nSucceeded\n", strings.Repeat("Running\n", 1000),
+		"", "\n", report("Succeeded"), report("Failed"), report("Error "), report("file =dGV4dA==", "file -", "Succeeded 00"),
+		report("file =", "Succeeded"), report("\xff", "Running \xff"), strings.Repeat("0", 64) + "\n" + report("Succeeded"),
+		strings.Repeat(report("Running"), 1000),
 	} {
 		f.Add([]byte(seed))
 	}

@@ -9,6 +9,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode"
+
+	"github.com/capk3s/capk3s/internal/hostreport"
 )
 
 // maxRead limits the total size of the files of one Read.
@@ -26,19 +28,19 @@ func readRequest(paths []string) (request, error) {
 		}
 	}
 	r, err := newRequest("", "read_files", append([]string{strconv.Itoa(maxRead)}, paths...)...)
-	// Each file adds a prefix, a newline and the padding of base64.
-	r.maxPayload = base64.StdEncoding.EncodedLen(maxRead) + 6*len(paths)
+	// Each file adds the beginning and the end of a line, and the padding of base64.
+	r.maxPayload = base64.StdEncoding.EncodedLen(maxRead) + len(hostreport.Prefix+"file =====\n")*len(paths)
 	return r, err
 }
 
 // files decodes the response to readRequest(paths).
 func (r response) files(paths []string) (map[string][]byte, error) {
-	lines := strings.Split(r.payload, "\n")
-	if len(lines) != len(paths) || fmt.Sprintf("%x", sha256.Sum256([]byte(r.payload+"\n"))) != r.Message {
+	checksum := sha256.Sum256([]byte(strings.Join(r.payload, "\n") + "\n"))
+	if len(r.payload) != len(paths) || fmt.Sprintf("%x", checksum) != r.Message {
 		return nil, errDamaged
 	}
 	files := map[string][]byte{}
-	for i, line := range lines {
+	for i, line := range r.payload {
 		if encoded, exists := strings.CutPrefix(line, "="); exists {
 			content, err := base64.StdEncoding.DecodeString(encoded)
 			if err != nil {

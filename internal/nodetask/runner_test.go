@@ -21,6 +21,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/capk3s/capk3s/internal/hostreport"
 )
 
 var (
@@ -44,8 +46,13 @@ type cluster struct {
 	command []string
 }
 
+// report returns the output of a script that reports the entries.
+func report(entries ...string) string {
+	return hostreport.Prefix + strings.Join(entries, "\n"+hostreport.Prefix) + "\n"
+}
+
 func newCluster(t *testing.T) *cluster {
-	c := &cluster{t: t, status: running, response: "Running\nSucceeded\n"}
+	c := &cluster{t: t, status: running, response: report("Running", "Succeeded")}
 	create := func(ctx context.Context, api client.WithWatch, object client.Object, options ...client.CreateOption) error {
 		if pod, ok := object.(*corev1.Pod); ok {
 			if c.rejection != nil {
@@ -68,7 +75,7 @@ func newCluster(t *testing.T) *cluster {
 		require.NoError(t, err)
 		response, err := c.response, c.execErr
 		if strings.HasSuffix(string(request), "\nprobe") {
-			if response, err = "Succeeded\n", c.probeErr; err != nil {
+			if response, err = report("Succeeded"), c.probeErr; err != nil {
 				return err
 			}
 		}
@@ -128,7 +135,7 @@ func TestRunner_OpensTheImageFileBeforeItEntersTheHost(t *testing.T) {
 func TestRunner_DistinguishesAnAbsentTaskFromAnUnreachableHost(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
-	for response, want := range map[string]State{"Absent\n": Absent, "Abs": Pending, "Running\n": Running} {
+	for response, want := range map[string]State{report("Absent"): Absent, hostreport.Prefix + "Abs": Pending, report("Running"): Running} {
 		c.response, c.execErr = response, io.EOF
 		status, err := c.Status(t.Context(), host, "a")
 		require.NoError(t, err)
@@ -140,13 +147,13 @@ func TestRunner_ReadsFilesOnceTheResponseIsComplete(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
 	const payload = "=dGV4dA==\n-\n"
-	c.response, c.execErr = payload, io.EOF
+	c.response, c.execErr = report("file =dGV4dA==", "file -"), io.EOF
 	files, done, err := c.Read(t.Context(), host, "/a", "/b")
 	require.NoError(t, err)
 	assert.False(t, done)
 	assert.Empty(t, files)
 
-	c.response += fmt.Sprintf("Succeeded %x\n", sha256.Sum256([]byte(payload)))
+	c.response += report(fmt.Sprintf("Succeeded %x", sha256.Sum256([]byte(payload))))
 	files, done, err = c.Read(t.Context(), host, "/a", "/b")
 	require.NoError(t, err)
 	assert.True(t, done)
@@ -170,11 +177,11 @@ func TestRunner_KeepsOnePodUntilClean(t *testing.T) {
 	c.mustRun()
 	assert.Equal(t, pods, c.pods())
 
-	for _, response := range []string{"Pending Waiting for task a to finish\n", "Succeeded\n"} {
+	for _, response := range []string{report("Pending Waiting for task a to finish"), report("Succeeded")} {
 		c.response = response
 		done, err := c.Clean(t.Context(), host)
 		require.NoError(t, err)
-		assert.Equal(t, response == "Succeeded\n", done)
+		assert.Equal(t, response == report("Succeeded"), done)
 		assert.Equal(t, done, len(c.pods()) == 0)
 	}
 }
@@ -198,7 +205,7 @@ func TestRunner_DeletesThePodIfATaskCannotStart(t *testing.T) {
 			c.changePod(func(pod *corev1.Pod) { pod.CreationTimestamp.Time = time.Now().Add(-6 * time.Minute) })
 		},
 		"bad gateway. Make sure that kubectl exec works": func(c *cluster) { c.probeErr = errors.New("bad gateway") },
-		"on Node server: Cannot write /etc.":             func(c *cluster) { c.response = "Error Cannot write /etc.\n" },
+		"on Node server: Cannot write /etc.":             func(c *cluster) { c.response = report("Error Cannot write /etc.") },
 	} {
 		c := newCluster(t)
 		prepare(c)
@@ -211,7 +218,7 @@ func TestRunner_DeletesThePodIfATaskCannotStart(t *testing.T) {
 func TestRunner_DeletesThePodOfAnUnsupportedHost(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
-	c.response = "Failed UnsupportedHost No systemd.\n"
+	c.response = report("Failed UnsupportedHost No systemd.")
 	assert.Equal(t, Status{Failed, UnsupportedHostReason, "No systemd."}, c.mustRun())
 	assert.Empty(t, c.pods())
 }
@@ -219,7 +226,7 @@ func TestRunner_DeletesThePodOfAnUnsupportedHost(t *testing.T) {
 func TestRunner_WaitsWhileK3sRestarts(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
-	c.response, c.execErr = "Running\nFailed Trunca", errors.New("connection reset")
+	c.response, c.execErr = report("Running")+hostreport.Prefix+"Failed Trunca", errors.New("connection reset")
 	assert.Equal(t, Status{State: Running}, c.mustRun())
 	c.response = ""
 	assert.Equal(t, Status{State: Pending, Message: "Waiting for the kubelet of Node server: the host did not respond: connection reset"}, c.mustRun())
@@ -229,7 +236,7 @@ func TestRunner_WaitsWhileK3sRestarts(t *testing.T) {
 func TestRunner_LimitsTheMessageOfAHost(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
-	c.response = "Failed Long " + strings.Repeat("x", 1<<20) + "\n"
+	c.response = report("Failed Long " + strings.Repeat("x", 1<<20))
 	status := c.mustRun()
 	assert.Equal(t, "Long", status.Reason)
 	assert.Less(t, len(status.Message), maxOutput)

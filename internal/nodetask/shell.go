@@ -15,6 +15,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/capk3s/capk3s/internal/hostreport"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -118,8 +119,8 @@ type request struct {
 // response is the last status that a host reported.
 type response struct {
 	Status
-	// payload is the output before that status. It may contain secrets.
-	payload string
+	// payload has the files that were reported before that status, in their encoded form. It may contain secrets.
+	payload []string
 }
 
 // newRequest returns the request for a function call.
@@ -129,7 +130,7 @@ func newRequest(dataDir, function string, arguments ...string) (request, error) 
 		return request{}, fmt.Errorf("the data directory %q must be an absolute path of letters, digits, dots, dashes and underscores", dataDir)
 	}
 	var script strings.Builder
-	script.WriteString("data=" + dataDir + "\n" + FileFunctions + imageFunctions + hostScript + function)
+	script.WriteString("data=" + dataDir + "\n" + hostreport.Functions + FileFunctions + imageFunctions + hostScript + function)
 	for _, argument := range arguments {
 		script.WriteString(" '" + strings.ReplaceAll(argument, "'", `'\''`) + "'")
 	}
@@ -189,14 +190,15 @@ func (s Shell) send(ctx context.Context, r request, enter ...string) (response, 
 	lines := strings.Split(stdout.String(), "\n")
 	// The last element is empty, or an incomplete line.
 	for i, line := range slices.Backward(lines[:len(lines)-1]) {
-		switch word, rest, _ := strings.Cut(line, " "); State(word) {
+		switch key, value, _ := hostreport.Cut(line); State(key) {
 		case Absent, Pending, Running, Succeeded:
-			return response{Status: Status{State: State(word), Message: rest}, payload: strings.Join(lines[:i], "\n")}, nil
+			earlier := hostreport.Parse(strings.Join(lines[:i], "\n"))
+			return response{Status: Status{State: State(key), Message: value}, payload: earlier["file"]}, nil
 		case Failed:
-			reason, message, _ := strings.Cut(rest, " ")
+			reason, message, _ := strings.Cut(value, " ")
 			return response{Status: Status{State: Failed, Reason: reason, Message: message}}, nil
 		case "Error":
-			return response{}, errors.New(rest + stderr.firstLine())
+			return response{}, errors.New(value + stderr.firstLine())
 		}
 	}
 	return response{}, fmt.Errorf("%w: %w%s", errNoStatus, cmp.Or(err, io.ErrUnexpectedEOF), stderr.firstLine())

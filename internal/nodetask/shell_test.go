@@ -248,6 +248,22 @@ func TestShell_RejectsUnsafeNames(t *testing.T) {
 	assert.ErrorContains(t, err, "not a valid name for an input")
 }
 
+// The run.sh of a task stays on the host while the operator is upgraded. These are the files that v0.9.0 writes.
+func TestShell_ReadsTheResultOfAnEarlierRelease(t *testing.T) {
+	t.Parallel()
+	h := taskhost.New(t)
+	h.Write(taskDir+"/id", "a")
+	for result, want := range map[string]Status{
+		"Succeeded\n": {State: Succeeded},
+		"Failed FellBack K3s did not start with the new tokens.\n": {Failed, "FellBack", "K3s did not start with the new tokens."},
+	} {
+		h.Write(taskDir+"/result", result)
+		status, err := Shell(h.Exec).Status(t.Context(), "", "a")
+		require.NoError(t, err)
+		assert.Equal(t, want, status)
+	}
+}
+
 func TestScriptsAndUnit_PassTheLinters(t *testing.T) {
 	t.Parallel()
 	h := taskhost.New(t)
