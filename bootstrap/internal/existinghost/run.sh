@@ -49,9 +49,9 @@ file_content() {
 
 # bypass_proxy HOSTS adds exceptions to the host's own proxy, which K3s' install script copies into the service.
 bypass_proxy() {
-	own=${NO_PROXY:-${no_proxy:-}}
-	if [ -n "${http_proxy:-}${https_proxy:-}${HTTP_PROXY:-}${HTTPS_PROXY:-}" ] && [ "$own" != '*' ]; then
-		export NO_PROXY="${own:+$own,}$1" no_proxy="${no_proxy:-$own}${own:+,}$1"
+	bypassed=${NO_PROXY:-${no_proxy:-}}
+	if [ -n "${http_proxy:-}${https_proxy:-}${HTTP_PROXY:-}${HTTPS_PROXY:-}" ] && [ "$bypassed" != '*' ]; then
+		export NO_PROXY="${bypassed:+$bypassed,}$1" no_proxy="${no_proxy:-$bypassed}${bypassed:+,}$1"
 	fi
 }
 

@@ -1,5 +1,5 @@
-// Package hostops builds the scripts that the infrastructure provider runs on a host, and reads their reports. Every script is safe
-// to repeat, and changes only a host that is unused or has its claim.
+// Package hostops builds the scripts that the infrastructure provider and "clusterctl k3s up" run on a host, and reads their reports. Every
+// script is safe to repeat. Those of the provider change only a host that is unused or has its claim.
 package hostops
 
 import (
@@ -14,6 +14,7 @@ import (
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts/claim"
 	"github.com/capk3s/capk3s/internal/existinghosts/hostscript"
+	"github.com/capk3s/capk3s/internal/hostreport"
 )
 
 //go:embed operations.sh
@@ -68,7 +69,17 @@ func Cleanup(id string) string {
 }
 
 func script(id string, command ...string) string {
-	return header(id) + hostscript.Common + hostscript.Preflight + operations + hostscript.Words(command...)
+	return scriptWith(id, "", command...)
+}
+
+// scriptWith returns a script that runs a command, and then prints a [Report]. The command may be one of further functions.
+func scriptWith(id, functions string, command ...string) string {
+	return prelude(id) + operations + functions + hostscript.Words(command...)
+}
+
+// prelude returns the variables and the functions with which every operation begins.
+func prelude(id string) string {
+	return header(id) + hostreport.Functions + hostscript.Common + hostscript.Preflight
 }
 
 // header sets the variables to K3s' defaults. Only the bootstrap data has those of the spec.

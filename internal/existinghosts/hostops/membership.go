@@ -11,7 +11,6 @@ import (
 	"golang.org/x/crypto/ssh"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
-	"github.com/capk3s/capk3s/internal/existinghosts/hostscript"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
@@ -81,7 +80,7 @@ func Assign(token, clusterID, clusterName string) string {
 func lifetime() string { return strconv.Itoa(int(reservationLifetime.Seconds())) }
 
 func membershipScript(command ...string) string {
-	return header("none") + hostscript.Common + hostscript.Preflight + operations + membership + hostscript.Words(command...)
+	return scriptWith("none", membership, command...)
 }
 
 // Login is a connection to a host.

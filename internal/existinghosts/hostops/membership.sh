@@ -3,17 +3,16 @@
 #   $own/cluster           the ID and the name of that cluster
 #   $own/keys              a cluster's ID and a public key on each line, from before the key is authorized until it is revoked
 #   $reservation/holder    the command that is changing the host: its token, the uptime at which it expires, and its cluster's name
-own=/var/lib/cluster-api-k3s-up
 reservation=/run/cluster-api-k3s-up
 
 read_membership() {
 	[ ! -e "$own/cluster" ] || report cluster "$(cat "$own/cluster")"
-	[ ! -e "$own/keys" ] || sed 's/^/k3s-report: key /' "$own/keys"
+	[ ! -e "$own/keys" ] || report_each key <"$own/keys"
 }
 
 # read_authorized runs as the login's user. It also finds the keys of v0.9.0, which has no record.
 read_authorized() {
-	sed -n 's/^[^#]* \(ssh-ed25519 [^ ]*\) capk3s:\([a-z0-9-]*\)$/k3s-report: authorized \2 \1/p' ~/.ssh/authorized_keys 2>/dev/null || true
+	sed -n 's/^[^#]* \(ssh-ed25519 [^ ]*\) capk3s:\([a-z0-9-]*\)$/\2 \1/p' ~/.ssh/authorized_keys 2>/dev/null | report_each authorized
 }
 
 lock_membership() {

@@ -1,4 +1,4 @@
-# The operations of the infrastructure provider. Each ends with a report of lines such as "k3s-report: claim ID".
+# The operations of the infrastructure provider. Each ends with a report of the host's state.
 #
 # The bootstrap and the cleanup are jobs, which outlive the connection. A job's directory is in /run, so a reboot forgets it:
 #
@@ -8,10 +8,6 @@
 #   status   its exit status, if it has failed
 jobs=$run/${machine##*/}
 job=
-
-report() {
-	echo "k3s-report: $*"
-}
 
 finish() {
 	report status $?
@@ -28,7 +24,7 @@ finish() {
 	fi
 	[ ! -e "$state/machine" ] || report claim "$(head -n 1 "$state/machine")"
 	[ ! -e "$state/owner" ] || report owner "$(head -n 1 "$state/owner")"
-	[ ! -e "$state/addresses" ] || sed 's/^/k3s-report: address /' "$state/addresses"
+	[ ! -e "$state/addresses" ] || report_each address <"$state/addresses"
 	[ ! -e /etc/cluster-api/k3s/done ] || report bootstrapped
 	! has_cgroup_v1 || report cgroup 1
 	report name "$(uname -n)"

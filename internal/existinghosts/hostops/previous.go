@@ -1,10 +1,6 @@
 package hostops
 
-import (
-	_ "embed" // For the script.
-
-	"github.com/capk3s/capk3s/internal/existinghosts/hostscript"
-)
+import _ "embed" // For the script.
 
 //go:embed previous.sh
 var previous string
@@ -28,6 +24,4 @@ func AbsorbPrevious() string { return recoveryScript("none", "absorb_previous") 
 // ErasePrevious erases the data of [SetAside]. Repeat it while the report says that it is running.
 func ErasePrevious() string { return recoveryScript("none", "erase_previous") }
 
-func recoveryScript(id, function string) string {
-	return header(id) + hostscript.Common + operations + previous + function
-}
+func recoveryScript(id, function string) string { return scriptWith(id, previous, function) }

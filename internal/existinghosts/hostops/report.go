@@ -7,6 +7,7 @@ import (
 	"unicode"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/internal/hostreport"
 	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
@@ -46,13 +47,12 @@ const (
 func ParseReport(output string) (Report, *refusal.Error) {
 	var r Report
 	for line := range strings.Lines(output) {
-		line = text.Truncate(strings.Join(strings.FieldsFunc(line, func(r rune) bool { return !unicode.IsPrint(r) }), " "), 500)
+		line = text.Truncate(printable(line), 500)
 		if _, message, found := strings.Cut(line, "k3s-bootstrap: FAILED: "); found {
 			r.Failure = message
 		} else if _, message, found := strings.Cut(line, "k3s-bootstrap: WARNING: "); found && len(r.Warnings) < maxWarnings {
 			r.Warnings = append(r.Warnings, message)
-		} else if _, entry, found := strings.Cut(line, "k3s-report: "); found {
-			key, value, _ := strings.Cut(entry, " ")
+		} else if key, value, found := hostreport.Cut(line); found {
 			r.set(key, text.Truncate(value, 250))
 		}
 	}
@@ -61,6 +61,11 @@ func ParseReport(output string) (Report, *refusal.Error) {
 		return r, refusal.New(infrav1.LoginFailedReason, "The host did not run the operator's script. Check that the key has no forced command")
 	}
 	return r, nil
+}
+
+// printable replaces the control characters in a line with spaces, and omits those at its ends.
+func printable(line string) string {
+	return strings.Join(strings.FieldsFunc(line, func(r rune) bool { return !unicode.IsPrint(r) }), " ")
 }
 
 func (r *Report) set(key, value string) {

@@ -124,10 +124,8 @@ restore_links
 [ -e "$state/existing" ] || write_durably existing "$(shared_files ! -newer "$state/machine")"
 save_existing_files
 
-# Stopping the service ends only the script that restores a snapshot. Its K3s would keep its ports, and write into the next data directory.
-if [ -e /etc/cluster-api/k3s/restore.sh ] && [ ! -e "$data/restored" ]; then
-	systemctl kill --signal=KILL k3s >/dev/null 2>&1 9<&- || true
-fi
+# A K3s that restores a snapshot would keep its ports, and write into the next data directory.
+kill_restore >/dev/null 2>&1 9<&-
 
 # The kubelet would mount the volumes again.
 for service in k3s k3s-agent; do
@@ -151,12 +149,8 @@ done
 remove_unfinished_installation
 [ -z "$(first_service)" ] || fail "K3s was not uninstalled: $(first_service) still exists. Stop and remove that service, and run: sh $state/cleanup.sh --force"
 
-# The uninstall script kills kube-vip, which then cannot release its address.
-if [ -e "$state/virtual-ip" ]; then
-	endpoint_addresses | while read -r interface prefix; do
-		ip address del "$prefix" dev "$interface"
-	done
-fi
+# The uninstall script has killed kube-vip.
+release_virtual_ip
 
 # A file that existed before is restored, unless it was edited after the bootstrap.
 for record in $(find "$state/files" -mindepth 1 -maxdepth 1 | sort -r); do

@@ -26,10 +26,11 @@ run=/run/cluster-api-k3s
 sentinel=/run/cluster-api/bootstrap-success.complete
 units=/etc/systemd/system
 
-# These exist during a recovery of "clusterctl k3s up": the previous server, and the claims of the servers that were to replace it.
-previous=/var/lib/cluster-api-k3s-up/previous
-# shellcheck disable=SC2034 # Not every script uses it.
-attempts=/var/lib/cluster-api-k3s-up/attempts
+# This directory belongs to "clusterctl k3s up". During a recovery, it has the previous server, and the claims of the servers that were
+# to replace it.
+own=/var/lib/cluster-api-k3s-up
+previous=$own/previous
+attempts=$own/attempts
 
 list_directories() {
 	directories="/etc/rancher/k3s /etc/rancher/node /etc/cluster-api/k3s /var/lib/rancher/k3s $data /var/lib/kubelet $units/k3s.service.d $units/k3s-agent.service.d"
@@ -61,8 +62,9 @@ fail() {
 	exit 1
 }
 
+# has_claim [CLAIM] reports whether the host has a claim, by default that of $machine. An empty CLAIM matches a host without one.
 has_claim() {
-	[ "$(cat "$state/machine" 2>/dev/null)" = "$machine" ]
+	[ "$(cat "$state/machine" 2>/dev/null)" = "${1-$machine}" ]
 }
 
 # begin_claim CLEANUP-SCRIPT prepares the state of a new claim.
@@ -160,4 +162,17 @@ first_trace() {
 # endpoint_addresses prints the interface and the prefix of each of the host's addresses that is the endpoint.
 endpoint_addresses() {
 	[ -z "$endpoint" ] || ip -o address show | awk -v address="$endpoint/" 'index($4, address) == 1 { print $2, $4 }'
+}
+
+# release_virtual_ip deletes the endpoint's address, which a killed kube-vip cannot release.
+release_virtual_ip() {
+	[ -e "$state/virtual-ip" ] || return 0
+	endpoint_addresses | while read -r interface prefix; do
+		ip address del "$prefix" dev "$interface"
+	done
+}
+
+# kill_restore kills a K3s that is restoring a snapshot. Stopping the service would end only the script that has started it.
+kill_restore() {
+	[ ! -e /etc/cluster-api/k3s/restore.sh ] || [ -e "$data/restored" ] || systemctl kill --signal=KILL k3s || true
 }

@@ -6,6 +6,8 @@ import (
 	"net/netip"
 	"slices"
 	"strings"
+
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 )
 
 // All nodes of a cluster use one network. Its anchor is the address of one node, and each new host uses the source address of its
@@ -17,7 +19,7 @@ func (r *run) chooseAddresses(ctx context.Context, nodes []*node) (verdicts []ve
 	if families == nil {
 		// K3s then derives the ranges from its address.
 		families = []family{ipv4}
-		if first := nodes[0].network; first.default4 == "" && first.default6 != "" {
+		if first := nodes[0].network; first.Default4 == "" && first.Default6 != "" {
 			families = []family{ipv6}
 		}
 	}
@@ -31,8 +33,8 @@ func (r *run) chooseAddresses(ctx context.Context, nodes []*node) (verdicts []ve
 		case n == owner:
 			*c = choice{anchor, reason}
 		case anchor.IsValid():
-			reported, err := n.survey(ctx, "route_to", anchor.String())
-			*c = choice{parseRoute(reported.value("route")).source, "to reach " + owner.name + " at " + anchor.String()}
+			route, err := n.shell().RouteTo(ctx, anchor)
+			*c = choice{route.Source, "to reach " + owner.name + " at " + anchor.String()}
 			return err
 		default:
 			*c = choice{n.automaticAddress(families[0]), "which K3s takes by default"}
@@ -112,12 +114,12 @@ func (n *node) mayAnchor(address netip.Addr) bool {
 // automaticAddress returns the address that the bootstrap and K3s choose without settings. It is invalid if there is none.
 func (n *node) automaticAddress(f family) netip.Addr {
 	toEndpoint, standard := n.network.endpointRoute(f), n.network.defaultInterface(f)
-	attached := n.network.interfaceOf(toEndpoint.source)
-	sharesSubnet := toEndpoint.isOnLink() && familyOf(toEndpoint.source) == f
+	attached := n.network.interfaceOf(toEndpoint.Source)
+	sharesSubnet := toEndpoint.IsOnLink() && familyOf(toEndpoint.Source) == f
 	isOnOtherInterface := attached != "" && attached != standard
 	// The bootstrap does not resolve a name.
-	if sharesSubnet && isOnOtherInterface && !n.network.endpointIsName {
-		return toEndpoint.source
+	if sharesSubnet && isOnOtherInterface && !n.network.EndpointIsName {
+		return toEndpoint.Source
 	}
 	return n.network.firstOn(standard, f)
 }
@@ -126,15 +128,15 @@ func (n *node) automaticAddress(f family) netip.Addr {
 func (n *node) currentAddress(f family) netip.Addr {
 	configured, _, _ := strings.Cut(cmp.Or(strings.Join(n.spec.NodeIPs, ","), n.config.Effective("node-ip")), ",")
 	address, _ := netip.ParseAddr(configured) // An expression stays unknown.
-	flannelInterface := cmp.Or(n.spec.FlannelIface, n.config.Effective("flannel-iface"), n.network.flannelInterface)
+	flannelInterface := cmp.Or(n.spec.FlannelIface, n.config.Effective("flannel-iface"), n.network.FlannelInterface)
 	switch {
 	case n.usesVPN:
 		return netip.Addr{}
 	case configured != "":
 		return address
-	case n.network.interfaceOf(n.network.nodeIP) != "":
+	case n.network.interfaceOf(n.network.NodeIP) != "":
 		// The host of a recovery may still have the setting of a previous address.
-		return n.network.nodeIP
+		return n.network.NodeIP
 	case flannelInterface != "":
 		return n.network.firstOn(flannelInterface, f)
 	case n.maySetAddress:
@@ -175,7 +177,7 @@ func (n *node) adopt(families []family, anchor netip.Addr) []verdict {
 
 func (n *node) addressProblem(families []family) (_ verdict, found bool) {
 	for _, f := range families {
-		if !slices.ContainsFunc(n.network.addresses, func(own interfaceAddress) bool { return familyOf(own.address) == f }) {
+		if !slices.ContainsFunc(n.network.Addresses, func(own hostops.InterfaceAddress) bool { return familyOf(own.Address) == f }) {
 			example := "POD_CIDR=10.42.0.0/16 SERVICE_CIDR=10.43.0.0/16"
 			if f == ipv4 {
 				example = "POD_CIDR=fd00:42::/56 SERVICE_CIDR=fd00:43::/112"

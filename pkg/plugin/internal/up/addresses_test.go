@@ -98,7 +98,7 @@ func TestFindAnchor_FollowsOnlyAWorkersAddressThatWasNamed(t *testing.T) {
 		server := &node{host: &host{server: true}, isNew: true}
 		worker := &node{
 			host:    &host{spec: c.spec, report: hostops.Report{Claim: "kept"}},
-			network: hostNetwork{nodeIP: reported, addresses: []interfaceAddress{{"eth1", reported}}},
+			network: hostNetwork{NodeIP: reported, Addresses: []hostops.InterfaceAddress{{Name: "eth1", Address: reported}}},
 		}
 		_, anchor, _ := findAnchor([]*node{server, worker}, ipv4)
 		assert.Equal(t, c.want, anchor, name)

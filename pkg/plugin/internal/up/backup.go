@@ -195,17 +195,16 @@ func (r *run) copySnapshotFrom(ctx context.Context, b *blueprint, claim string) 
 		defer h.disconnect()
 	}
 	r.progress.say(h.name, "Saving and copying a snapshot")
-	reported, err := h.call(ctx, "save_snapshot", claim, b.serverPort(), copiedSnapshot)
+	saved, err := h.shell().SaveSnapshot(ctx, claim, b.serverPort(), copiedSnapshot)
 	if err != nil {
 		return err
 	}
-	path := reported.value("path")
 	// The next snapshot removes a link that is left.
-	defer func() { _, _ = h.call(ctx, "remove_file", path) }()
-	if reported.value("token-hash") != k3s.TokenHash(b.serverToken(ctx)) {
+	defer func() { _ = h.shell().RemoveLink(ctx, saved) }()
+	if saved.TokenHash != k3s.TokenHash(b.serverToken(ctx)) {
 		return errors.New("it has a different token than the backup, which could not open its snapshot")
 	}
-	return r.writeEncrypted(ctx, snapshotBeside(b.file), func(to io.Writer) error { return h.download(ctx, path, to) })
+	return r.writeEncrypted(ctx, snapshotBeside(b.file), func(to io.Writer) error { return h.download(ctx, saved.Link, to) })
 }
 
 // writeEncrypted creates a file only if it decrypts to a complete snapshot. No part of the snapshot reaches the disk in clear text.

@@ -90,7 +90,7 @@ func (r *run) wasHandedOver(b *blueprint) bool {
 	id := b.firstMachine().Spec.ProviderID
 	return slices.ContainsFunc(r.hosts, func(h *host) bool {
 		isInPlace := h.report.Claim == id && !h.hasAttempt()
-		return isInPlace || h.previousClaim == id
+		return isInPlace || h.PreviousClaim == id
 	})
 }
 
@@ -101,7 +101,7 @@ func (r *run) checkNotHandedOver() error {
 		return fmt.Errorf("%s has no first server", b.file)
 	}
 	// The provider has replaced the first server if only the previous data is left.
-	wasReplaced := first.hasPrevious && len(first.attempts) == 0 && first.report.Claim == ""
+	wasReplaced := first.HasPrevious && len(first.Attempts) == 0 && first.report.Claim == ""
 	if r.wasHandedOver(b) || wasReplaced {
 		return errors.New("the recovery can no longer be canceled, because the restored cluster works, and its providers erase the previous servers")
 	}
@@ -126,8 +126,8 @@ func (r *run) wasStopped(h *host) bool {
 
 // hasPreviousData reports whether a host has a Machine of the cluster from before the recovery, in place or set aside.
 func (r *run) hasPreviousData(h *host) bool {
-	isInPlace := r.wasStopped(h) && !h.hasAttempt() && h.givenUp != h.report.Claim
-	isSetAside := h.previousClaim != "" && len(h.attempts) > 0
+	isInPlace := r.wasStopped(h) && !h.hasAttempt() && h.GivenUp != h.report.Claim
+	isSetAside := h.PreviousClaim != "" && len(h.Attempts) > 0
 	return isInPlace || isSetAside
 }
 
@@ -146,7 +146,7 @@ func (r *run) eraseAttempt(ctx context.Context) error {
 				return err
 			}
 			return h.erase(ctx, id)
-		case h.isSetAside && id == h.previousClaim && len(h.attempts) > 0:
+		case h.IsSetAside && id == h.PreviousClaim && len(h.Attempts) > 0:
 			// Its cleanup was interrupted, and may still be running.
 			return h.erase(ctx, id)
 		}
@@ -162,20 +162,19 @@ func (r *run) startPreviousCluster(ctx context.Context) error {
 		}
 	}
 	return onEach(r.hosts, func(h *host) error {
-		if len(h.attempts) > 0 {
-			if h.previousClaim != "" {
+		if len(h.Attempts) > 0 {
+			if h.PreviousClaim != "" {
 				r.progress.say(h.name, "Moving the previous server's data back")
 			}
 			if err := h.perform(ctx, hostops.RestorePrevious()); err != nil {
 				return err
 			}
 		}
-		if _, err := h.call(ctx, "end_recovery", recoveryDropIn); err != nil || !slices.Contains(result.Started, h.name) {
+		if err := h.shell().EndRecovery(ctx, recoveryDropIn); err != nil || !slices.Contains(result.Started, h.name) {
 			return err
 		}
 		r.progress.say(h.name, "Starting K3s")
-		_, err := h.call(ctx, "start_k3s", h.report.Claim)
-		return err
+		return h.shell().StartK3s(ctx, h.report.Claim)
 	})
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/test/snapshotfile"
 	"github.com/capk3s/capk3s/test/taskhost"
 	"github.com/capk3s/capk3s/test/tier"
@@ -18,7 +19,7 @@ import (
 // stateOfHost returns a host's files and programs, without those that a cancellation need not restore.
 func (s *site) stateOfHost(n int) map[string]string {
 	files := s.hosts[n-1].Files("/etc", "/var", "/test/bin")
-	maps.DeleteFunc(files, func(path, _ string) bool { return strings.HasPrefix(path, ownDirectory+"/images") })
+	maps.DeleteFunc(files, func(path, _ string) bool { return strings.HasPrefix(path, hostops.OwnDirectory+"/images") })
 	return files
 }
 
@@ -102,7 +103,7 @@ func TestUp_CancelsTheRecoveryOfAClusterThatItDidNotCreate(t *testing.T) {
 	s.up("--cancel-recovery")
 	for n, h := range s.hosts {
 		assert.Empty(t, s.clusterKeysOn(n+1))
-		assert.NoFileExists(t, h.Path(ownDirectory+"/cluster"))
+		assert.NoFileExists(t, h.Path(hostops.OwnDirectory+"/cluster"))
 	}
 }
 

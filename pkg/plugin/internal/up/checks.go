@@ -45,7 +45,7 @@ func (r *run) checkHosts(ctx context.Context) error {
 		if err := r.checkResources(ctx, h); err != nil {
 			return err
 		}
-		r.progress.say(h.name, "Checked %s (%s)", h.spec.Address, h.architecture)
+		r.progress.say(h.name, "Checked %s (%s)", h.spec.Address, h.Architecture)
 		return nil
 	})
 	for i, h := range r.hosts {
@@ -76,9 +76,9 @@ func (r *run) adviceForLostHost() string {
 func (r *run) checkHost(h *host) error {
 	b := r.blueprint
 	// On a running cluster, a claim can be newer than the backup, and its host may not have the CA yet.
-	mayBeNewer := r.mode != creation && r.mode != recovery && named(b.hosts, h.name) != nil && len(h.serverCA) == 0
+	mayBeNewer := r.mode != creation && r.mode != recovery && named(b.hosts, h.name) != nil && len(h.ServerCA) == 0
 	isAttempt := b.isAttemptOn(h) || (r.newest != nil && r.newest.isAttemptOn(h))
-	hasOwnDataAside := isAttempt && h.hasPrevious
+	hasOwnDataAside := isAttempt && h.HasPrevious
 	mayBeOwn := h.belongsTo(b) || b.releases(h) || mayBeNewer || isAttempt
 	switch {
 	case h.report.Claim == "" && h.report.Failure != "" && !hasOwnDataAside:
@@ -136,7 +136,7 @@ func (r *run) checkAgainstSpec(ctx context.Context, h *host) error {
 // mayPrepareHost reports whether a spec has commands other than those of the flavor and of "up", or files whose content is not in the spec.
 func mayPrepareHost(spec *bootstrapv1.KThreesConfigSpec) bool {
 	hasOwnCommand := slices.ContainsFunc(spec.PreK3sCommands, func(command string) bool {
-		return command != importCommand && !strings.Contains(command, "/kube-vip.yaml")
+		return command != hostops.ImportCommand && !strings.Contains(command, "/kube-vip.yaml")
 	})
 	hasFileFromSecret := slices.ContainsFunc(spec.Files, func(file bootstrapv1.File) bool { return file.ContentFrom.Secret.Name != "" })
 	return hasOwnCommand || hasFileFromSecret

@@ -186,23 +186,23 @@ func (r *run) stateOf(ctx context.Context, h *host) (serverState, error) {
 	if err := h.inspect(ctx); err != nil {
 		return unreachable, err
 	}
-	if h.hasPrevious && len(h.attempts) > 0 {
+	if h.HasPrevious && len(h.Attempts) > 0 {
 		return unreachable, errors.New("a recovery has set its data aside. Cancel that recovery from the directory in which it ran")
 	}
 	if !h.belongsTo(b) || h.hasAttempt() {
 		return withoutData, nil
 	}
-	reported, err := h.call(ctx, "diagnose", k3s.EndpointOf(b.cluster).URL())
+	found, err := h.shell().Diagnose(ctx, k3s.EndpointOf(b.cluster).URL())
 	switch {
 	case err != nil:
 		return unreachable, err
-	case reported.has("endpoint"):
+	case found.ReachesEndpoint:
 		return reachesEndpoint, nil
-	case reported.has("ready"):
+	case found.IsReady:
 		return ready, nil
-	case !reported.has("database") && !k3s.UsesDatastore(b.serverSpec()):
+	case !found.HasDatabase && !k3s.UsesDatastore(b.serverSpec()):
 		return withoutData, nil
-	case reported.has("running"):
+	case found.IsRunning:
 		return running, nil
 	}
 	return stopped, nil

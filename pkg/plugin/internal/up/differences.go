@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/internal/input"
 	"github.com/capk3s/capk3s/internal/input/manifest"
 	"github.com/capk3s/capk3s/internal/spec/crdschema"
@@ -262,15 +263,15 @@ func (c *manifestComparison) keep(wanted, live *unstructured.Unstructured, effec
 func (c *manifestComparison) keepImport(wanted, live *unstructured.Unstructured, path ...string) error {
 	commands, _, _ := unstructured.NestedStringSlice(wanted.Object, path...)
 	current, _, _ := unstructured.NestedStringSlice(live.Object, path...)
-	if !slices.Contains(current, importCommand) || slices.Contains(commands, importCommand) {
+	if !slices.Contains(current, hostops.ImportCommand) || slices.Contains(commands, hostops.ImportCommand) {
 		return nil
 	}
 	if _, listed, _ := unstructured.NestedFieldNoCopy(wanted.Object, path...); listed {
 		c.edits = append(c.edits, fmt.Sprintf("In %s %s, append %q to %s. Otherwise new machines lack the providers' image.",
-			wanted.GetKind(), wanted.GetName(), importCommand, strings.Join(path, ".")))
+			wanted.GetKind(), wanted.GetName(), hostops.ImportCommand, strings.Join(path, ".")))
 	}
-	at := min(slices.Index(current, importCommand), len(commands))
-	return unstructured.SetNestedStringSlice(wanted.Object, slices.Insert(commands, at, importCommand), path...)
+	at := min(slices.Index(current, hostops.ImportCommand), len(commands))
+	return unstructured.SetNestedStringSlice(wanted.Object, slices.Insert(commands, at, hostops.ImportCommand), path...)
 }
 
 // fieldOf returns nil if the field is not set.

@@ -15,6 +15,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/capk3s/capk3s/config"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/validate"
 	"github.com/capk3s/capk3s/test/programs"
 )
@@ -116,7 +117,7 @@ func TestReportDifferences_AdviceKeepsTheReplicasAndTheImportCommand(t *testing.
 	assert.Empty(t, s.differences(edited))
 	spec := s.controlPlane().Spec
 	assert.Equal(t, ptr.To[int32](3), spec.Replicas)
-	assert.Contains(t, spec.KThreesConfigSpec.PreK3sCommands, importCommand)
+	assert.Contains(t, spec.KThreesConfigSpec.PreK3sCommands, hostops.ImportCommand)
 	assert.Equal(t, ptr.To(true), spec.KThreesConfigSpec.ServerConfig.SecretsEncryption)
 }
 

@@ -128,7 +128,7 @@ func (t *teardown) printPlan(reachable, erased []*host) {
 			fate = "is skipped, and keeps its data and the cluster's keys"
 		case slices.Contains(erased, h):
 			fate = "is ERASED"
-		case h.hasPrevious && h.report.Claim == "":
+		case h.HasPrevious && h.report.Claim == "":
 			fate = "keeps the data that the recovery of a different cluster has set aside; only the cluster's SSH key is removed"
 		case h.report.Claim != "":
 			fate = "keeps the data of machine " + h.owner() + "; only the cluster's SSH key is removed"
@@ -149,8 +149,8 @@ func (t *teardown) isOwn(h *host) bool {
 	if object := named(b.hosts, h.name); object != nil {
 		recorded = claim.Of(object).ID
 	}
-	isRecorded := recorded != "" && slices.Contains([]string{h.report.Claim, h.previousClaim}, recorded)
-	isJoining := h.report.Claim != "" && h.membership.ClusterID == b.id() && len(h.serverCA) == 0 && len(t.managed) == 0
+	isRecorded := recorded != "" && slices.Contains([]string{h.report.Claim, h.PreviousClaim}, recorded)
+	isJoining := h.report.Claim != "" && h.membership.ClusterID == b.id() && len(h.ServerCA) == 0 && len(t.managed) == 0
 	return isRecorded || isJoining || h.belongsTo(b) || b.isAttemptOn(h)
 }
 
@@ -183,8 +183,7 @@ func (t *teardown) stop(ctx context.Context, reachable, erased []*host) error {
 	}
 	return onEach(erased, func(h *host) error {
 		t.progress.say(h.name, "Stopping K3s")
-		_, err := h.call(ctx, "stop_k3s", h.report.Claim, "*")
-		return err
+		return h.shell().StopK3s(ctx, h.report.Claim, "*")
 	})
 }
 
@@ -202,7 +201,7 @@ func (t *teardown) clean(ctx context.Context, h *host, erase bool) error {
 	if err := h.inspect(ctx); err != nil {
 		return err
 	}
-	if hasData := h.report.Claim != "" || h.hasPrevious; hasData && t.isOwn(h) {
+	if hasData := h.report.Claim != "" || h.HasPrevious; hasData && t.isOwn(h) {
 		return errors.New("the cluster has claimed it since the check. Run the command again")
 	}
 	removed, err := h.changeKeys(ctx, t.blueprint.leave, t.authorizations.keysOn(h.spec)...)
@@ -244,7 +243,7 @@ func (t *teardown) verify(ctx context.Context, clean []*host, result *removal) {
 			}
 		}
 	}
-	kept := slices.DeleteFunc(slices.Clone(clean), func(h *host) bool { return h.report.Claim == "" && !h.hasPrevious })
+	kept := slices.DeleteFunc(slices.Clone(clean), func(h *host) bool { return h.report.Claim == "" && !h.HasPrevious })
 	if len(kept) > 0 {
 		result.keepFiles = cmp.Or(result.keepFiles, "these hosts have data that the command could not attribute to it: "+namesOf(kept))
 	}

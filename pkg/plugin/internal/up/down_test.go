@@ -40,8 +40,8 @@ func TestDown_ErasesOnlyTheClustersHostsAfterConfirmation(t *testing.T) {
 	require.NoError(t, err, output)
 	unused[2] = before[2]
 	unused[2][authorizedKeys] = s.userKey.Line
-	delete(unused[2], ownDirectory+"/cluster")
-	delete(unused[2], ownDirectory+"/keys")
+	delete(unused[2], hostops.OwnDirectory+"/cluster")
+	delete(unused[2], hostops.OwnDirectory+"/keys")
 	assert.Equal(t, unused, s.hostFiles())
 	assert.Contains(t, output, "Keep its files, because these hosts have data that the command could not attribute to it: pi3")
 	assert.NoFileExists(t, s.path("lab.authorizations"))
@@ -159,13 +159,13 @@ func TestBelongsTo_DistinguishesClustersWhoseCAsShareARoot(t *testing.T) {
 	sibling := parseBundle(b.data("lab-etcd", corev1.TLSCertKey))[0]
 	bundle, err := cert.EncodeCertificates(sibling, own[len(own)-1])
 	require.NoError(t, err)
-	h := &host{report: hostops.Report{Claim: "newer than the backup"}, description: description{serverCA: bundle}}
+	h := &host{report: hostops.Report{Claim: "newer than the backup"}, Description: hostops.Description{ServerCA: bundle}}
 	assert.True(t, h.belongsTo(b), "a generated root belongs to one cluster, whose CAs may have been rotated")
 
 	b.remove("Secret", "lab-root")
 	require.NoError(t, b.reload())
 	assert.False(t, h.belongsTo(b), "a supplied root")
-	h.serverCA = b.serverCA()
+	h.ServerCA = b.serverCA()
 	assert.True(t, h.belongsTo(b))
 	h.membership.ClusterID = "different"
 	assert.False(t, h.belongsTo(b), "the same supplied CAs")

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -24,7 +25,7 @@ type endpointFacts struct {
 	nodes []*node
 
 	// route leads from that server to the endpoint. isAnswered is true if a device on its link has the address.
-	route      route
+	route      hostops.Route
 	isAnswered bool
 
 	// hasListener is true if a host has the address, and a program other than K3s already listens on the endpoint's port there.
@@ -47,19 +48,18 @@ func (r *run) examineEndpoint(ctx context.Context, nodes []*node) ([]verdict, er
 	if owner != nil && owner.server {
 		r.endpointOwner = owner.name
 	}
-	if owner != nil && !f.hasListenPort() && f.route.destination.IsValid() {
-		p := &probe{from: first, target: netip.AddrPortFrom(f.route.destination, uint16(f.endpoint.Port))}
+	if owner != nil && !f.hasListenPort() && f.route.Destination.IsValid() {
+		p := &probe{from: first, target: netip.AddrPortFrom(f.route.Destination, uint16(f.endpoint.Port))}
 		if err := first.runProbes(ctx, []*probe{p}); err != nil {
 			return nil, fmt.Errorf("host %s: %w", first.name, err)
 		}
-		f.hasListener = p.state == portOpen
+		f.hasListener = p.state == hostops.PortOpen
 	}
-	if owner == nil && f.route.isOnLink() {
-		reported, err := first.survey(ctx, "look_for_device", f.route.destination.String())
-		if err != nil {
+	if owner == nil && f.route.IsOnLink() {
+		var err error
+		if f.isAnswered, err = first.shell().FindDevice(ctx, f.route.Destination); err != nil {
 			return nil, fmt.Errorf("host %s: %w", first.name, err)
 		}
-		f.isAnswered = reported.has("found")
 	}
 	return f.judge(), nil
 }
@@ -69,7 +69,7 @@ func (f endpointFacts) address() netip.Addr {
 	if address, err := netip.ParseAddr(f.endpoint.Host); err == nil {
 		return address
 	}
-	return f.route.destination
+	return f.route.Destination
 }
 
 // owner returns the host whose own address is the endpoint, or nil. That can also be its address behind NAT.
@@ -78,7 +78,7 @@ func (f endpointFacts) owner() *node {
 	for _, n := range f.nodes {
 		hasAddress := address.IsValid() && (n.sshAddress().Addr() == address || n.network.interfaceOf(address) != "")
 		// Debian maps a host's own name to a loopback address.
-		if hasAddress || n.toEndpoint().destination.IsLoopback() {
+		if hasAddress || n.toEndpoint().Destination.IsLoopback() {
 			return n
 		}
 	}
@@ -97,9 +97,9 @@ func (f endpointFacts) judge() []verdict {
 		verdicts = f.judgeOwnAddress(owner, virtual != nil)
 	case virtual != nil:
 		verdicts = f.judgeVirtualIP(virtual)
-	case isKnown && f.route.isOnLink() && !f.isAnswered:
+	case isKnown && f.route.IsOnLink() && !f.isAnswered:
 		v := refuse("", "nothing serves the endpoint %s: no device has the address %s, and the spec runs no kube-vip. Start your load balancer first. "+
-			"For a virtual IP, use --endpoint %[2]s without VIRTUAL_IP=false, and add any name to serverConfig.tlsSan", f.endpoint, f.route.destination)
+			"For a virtual IP, use --endpoint %[2]s without VIRTUAL_IP=false, and add any name to serverConfig.tlsSan", f.endpoint, f.route.Destination)
 		verdicts = []verdict{v.unlessPrepared(mayAddSoftware(f.spec))}
 	}
 	return append(ofName, verdicts...)
@@ -109,10 +109,10 @@ func (f endpointFacts) judgeName() (verdicts []verdict) {
 	for _, n := range f.nodes {
 		editsHosts := n.mayBePrepared || slices.ContainsFunc(f.spec.Files, func(file bootstrapv1.File) bool { return strings.HasPrefix(file.Path, "/etc/") })
 		switch {
-		case n.network.isUnresolved:
+		case n.network.IsUnresolved:
 			v := refuse(n.name, "it cannot resolve the endpoint %s. Add that name to the DNS server of the hosts, or use an IP address", f.endpoint.Host)
 			verdicts = append(verdicts, v.unlessPrepared(editsHosts))
-		case n.network.isNotInDNS && n.server:
+		case n.network.IsNotInDNS && n.server:
 			v := refuse(n.name, "only /etc/hosts or mDNS has the endpoint %s, but the providers' Pods need DNS. Add that name to the DNS server of the hosts, "+
 				"or use an IP address", f.endpoint.Host)
 			verdicts = append(verdicts, v.unlessPrepared(mayAddSoftware(f.spec)))
@@ -163,7 +163,7 @@ func (f endpointFacts) judgeVirtualIP(virtual *kubeVIP) (verdicts []verdict) {
 	if virtual.address.IsValid() && address.IsValid() && virtual.address != address {
 		v := refuse("", "the Cluster's endpoint is %s, but the file kube-vip.yaml has %s. Replace that address everywhere in the manifest", f.endpoint.Host, virtual.address)
 		// A router or a load balancer may forward the endpoint to the virtual IP.
-		v.isCertain = !f.isAnswered && !f.route.viaRouter
+		v.isCertain = !f.isAnswered && !f.route.ViaRouter
 		return append(verdicts, v)
 	}
 	if !f.hasListenPort() && !virtual.balances {
@@ -178,8 +178,8 @@ func (f endpointFacts) judgeVirtualIP(virtual *kubeVIP) (verdicts []verdict) {
 	}
 	for _, n := range f.nodes {
 		toEndpoint := n.network.endpointRoute(familyOf(address))
-		isRouteKnown := n.network.isKnown() && toEndpoint.destination.IsValid()
-		if n.server && isRouteKnown && !toEndpoint.isOnLink() {
+		isRouteKnown := n.network.isKnown() && toEndpoint.Destination.IsValid()
+		if n.server && isRouteKnown && !toEndpoint.IsOnLink() {
 			v := refuse(n.name, "the endpoint %s is outside its subnets, so kube-vip cannot announce it. Choose an unused address beside %s. For a load balancer, "+
 				"or a network without ARP, see %s", address, n.address, loadBalancerGuide)
 			verdicts = append(verdicts, v.unlessPrepared(n.mayBePrepared))

@@ -13,6 +13,7 @@ import (
 
 	"github.com/capk3s/capk3s/config"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/test/tier"
 )
@@ -88,8 +89,8 @@ func TestEndpointFacts_JudgeTheSpecAndTheNetworkTogether(t *testing.T) {
 		"a load balancer":             {variables: balanced("192.0.2.50"), edits: []string{"    port: 6443", "    port: 443"}, isAnswered: true},
 		"a routed load balancer":      {variables: balanced("api.example"), resolved: "203.0.113.1"},
 		"an absent load balancer":     {variables: balanced("api.example"), resolved: "192.0.2.50", want: "refusal: nothing serves the endpoint api.example:6443"},
-		"an unknown name":             {variables: balanced("api.example"), network: hostNetwork{isUnresolved: true}, want: "refusal: it cannot resolve"},
-		"a name in /etc/hosts":        {variables: balanced("api.example"), resolved: "203.0.113.1", network: hostNetwork{isNotInDNS: true}, want: "refusal: only /etc/hosts"},
+		"an unknown name":             {variables: balanced("api.example"), network: hostNetwork{IsUnresolved: true}, want: "refusal: it cannot resolve"},
+		"a name in /etc/hosts":        {variables: balanced("api.example"), resolved: "203.0.113.1", network: hostNetwork{IsNotInDNS: true}, want: "refusal: only /etc/hosts"},
 		"a command that removes it":   {edits: []string{"    preK3sCommands:\n", "    preK3sCommands:\n    - rm /var/lib/rancher/k3s/agent/*/kube-vip.yaml\n"}, isAnswered: true},
 		"a command that may serve it": {variables: balanced("192.0.2.50"), edits: []string{"    preK3sCommands:\n", "    preK3sCommands:\n    - keepalived\n"}, want: "warning: unless"},
 	} {
@@ -98,11 +99,11 @@ func TestEndpointFacts_JudgeTheSpecAndTheNetworkTogether(t *testing.T) {
 			b, own := flavorBlueprint(t, tc.variables, tc.edits...), netip.MustParseAddr("192.0.2.11")
 			f := endpointFacts{endpoint: k3s.EndpointOf(b.cluster), spec: b.serverSpec(), config: b.serverConfig(), isAnswered: tc.isAnswered}
 			n := &node{host: &host{name: "pi1", server: true, spec: infrav1.KThreesSSHHostSpec{Address: "192.0.2.11:22"}}, network: tc.network, address: own}
-			n.network.addresses = []interfaceAddress{{"eth0", own}}
+			n.network.Addresses = []hostops.InterfaceAddress{{Name: "eth0", Address: own}}
 			for _, text := range []string{f.endpoint.Host, tc.resolved} {
 				if address, err := netip.ParseAddr(text); err == nil {
-					f.route = route{destination: address, source: own, viaRouter: !netip.MustParsePrefix("192.0.2.0/24").Contains(address)}
-					n.network.toEndpoint = []route{f.route}
+					f.route = hostops.Route{Destination: address, Source: own, ViaRouter: !netip.MustParsePrefix("192.0.2.0/24").Contains(address)}
+					n.network.ToEndpoint = []hostops.Route{f.route}
 				}
 			}
 			f.nodes = []*node{n}

@@ -2,7 +2,6 @@ package up
 
 import (
 	"context"
-	_ "embed" // For the script.
 	"encoding/json"
 	"errors"
 	"net"
@@ -17,26 +16,20 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/capk3s/capk3s/internal/existinghosts/hostscript"
 	"github.com/capk3s/capk3s/internal/remote/tunnel"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/up/stall"
 )
 
-//go:embed examine.sh
-var examination string
-
 const (
 	// maxExamined limits the awaited hosts of one examination, and maxServers the servers that it tries in addition.
 	maxExamined = 5
 	maxServers  = 3
 
-	// These limit what is read from the API, and from each host.
+	// These limit what is read from the API.
 	maxObjects   = 500
 	maxCrashLogs = 3
-	maxLines     = 20
-	maxLineBytes = 4096
 
 	// examineTimeout limits a login with all its operations, and probeTimeout a request or a connection from this computer.
 	examineTimeout = 90 * time.Second
@@ -121,11 +114,6 @@ func hasFailedLogin(e stall.Evidence, h *host) bool {
 	return slices.ContainsFunc(e.Hosts, func(found stall.Host) bool { return found.Name == h.name && found.LoginError != "" })
 }
 
-// callExamination runs a function of examine.sh.
-func (h *host) callExamination(ctx context.Context, words ...string) (reports, error) {
-	return h.call(ctx, "eval", examination+hostscript.Words(words...))
-}
-
 func examineHosts(ctx context.Context, e *stall.Evidence, hosts []*host) {
 	e.Unexamined = max(0, len(hosts)-maxExamined)
 	hosts = hosts[:len(hosts)-e.Unexamined]
@@ -137,36 +125,11 @@ func examineHosts(ctx context.Context, e *stall.Evidence, hosts []*host) {
 }
 
 func (h *host) examine(ctx context.Context) stall.Host {
-	reported, err := h.callExamination(ctx, "examine_host")
+	found, err := h.shell().Examine(ctx)
 	if err != nil {
 		return stall.Host{Name: h.name, LoginError: err.Error()}
 	}
-	last := func(key string) string {
-		if lines := boundedLines(reported[key]); len(lines) > 0 {
-			return lines[len(lines)-1]
-		}
-		return ""
-	}
-	number := func(key string) int64 {
-		n, _ := strconv.ParseUint(last(key), 10, 40) // An unknown number is zero.
-		return int64(n)
-	}
-	found := stall.Host{
-		Name: h.name, Steps: boundedLines(reported["step"]), Bootstrapped: reported.has("bootstrapped"), HasScriptFile: reported.has("fetching"),
-		State: last("state"), OpenRC: reported.has("openrc"), Restarts: int(number("restarts")),
-		Exits: boundedLines(reported["exit"]), FirstExit: last("first-exit"), LastError: last("error"),
-		Uploaded: number("uploaded"), Downloaded: number("downloaded"), Images: number("images") << 10,
-	}
-	// The name becomes a part of a command that the user may run.
-	if service := last("service"); service == "k3s" || service == "k3s-agent" {
-		found.Service = service
-	}
-	return found
-}
-
-// boundedLines applies the limits of examine.sh again, because a hostile host need not run it.
-func boundedLines(lines []string) []string {
-	return slices.DeleteFunc(slices.Clone(lines[max(0, len(lines)-maxLines):]), func(line string) bool { return len(line) > maxLineBytes })
+	return stall.Host{Name: h.name, Examination: found}
 }
 
 // readFromHere reads the API with the command's client, and returns the hosts that have yet to join.
@@ -256,11 +219,11 @@ func (x *examiner) examineRoute(ctx context.Context, e *stall.Evidence, failure 
 		if hasFailedLogin(*e, h) {
 			continue
 		}
-		reported, err := h.call(ctx, "diagnose", x.endpoint.URL())
+		found, err := h.shell().Diagnose(ctx, x.endpoint.URL())
 		if err != nil {
 			continue
 		}
-		route.Server, route.ServerReady, route.ServesEndpoint = h.name, reported.has("ready"), reported.has("endpoint")
+		route.Server, route.ServerReady, route.ServesEndpoint = h.name, found.IsReady, found.ReachesEndpoint
 		if !route.ServerReady {
 			continue
 		}
@@ -318,8 +281,8 @@ func readList[Item corev1.Node | corev1.Pod | corev1.Event](ctx context.Context,
 	var list struct {
 		Items []Item `json:"items"`
 	}
-	reported, err := server.callExamination(ctx, "read_list", "/api/v1/"+path+"limit="+strconv.Itoa(maxObjects))
-	if err != nil || json.Unmarshal([]byte(reported.value("list")), &list) != nil {
+	encoded, err := server.shell().ReadList(ctx, "/api/v1/"+path+"limit="+strconv.Itoa(maxObjects))
+	if err != nil || json.Unmarshal(encoded, &list) != nil {
 		return nil
 	}
 	return list.Items
@@ -333,10 +296,10 @@ func readCrashLogs(ctx context.Context, e *stall.Evidence, server *host) {
 		if container == "" || len(e.Logs) == maxCrashLogs {
 			continue
 		}
-		reported, err := server.callExamination(ctx, "read_log", pod.Namespace, pod.Name, container, strconv.FormatBool(isRunning))
+		lines, err := server.shell().ReadLog(ctx, pod.Namespace, pod.Name, container, isRunning)
 		if err != nil {
 			return
 		}
-		e.Logs[pod.Namespace+"/"+pod.Name] = boundedLines(reported["line"])
+		e.Logs[pod.Namespace+"/"+pod.Name] = lines
 	}
 }

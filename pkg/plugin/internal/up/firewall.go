@@ -37,7 +37,7 @@ func (f firewallRules) remedyFor(n *node) string {
 		admitted += ", and everyone to the API"
 	}
 	var commands string
-	switch n.network.firewall {
+	switch n.network.Firewall {
 	case "firewalld":
 		commands = fmt.Sprintf(forEachSource, "sudo firewall-cmd --permanent --zone=trusted --add-source=$source")
 		if opensAPI {
@@ -52,5 +52,5 @@ func (f firewallRules) remedyFor(n *node) string {
 	default:
 		return "Check the routes, the host's own rules (sudo iptables -S, sudo nft list ruleset), and your cloud's firewall or security group. For the ports, see " + requirements
 	}
-	return fmt.Sprintf("%s is active. Your cloud may have a firewall too. To admit %s, run on that host: %s", n.network.firewall, admitted, commands)
+	return fmt.Sprintf("%s is active. Your cloud may have a firewall too. To admit %s, run on that host: %s", n.network.Firewall, admitted, commands)
 }

@@ -97,7 +97,7 @@ func (r *run) startRestoredServer(ctx context.Context) error {
 	_, h := r.first()
 	meanwhile := func() {
 		// The bootstrap would repeat a failed restore silently for 15 minutes. The caller's next poll reports a lost connection.
-		if reported, _ := h.call(ctx, "check_restore"); reported.has("failed") {
+		if hasFailed, _ := h.shell().HasRestoreFailed(ctx); hasFailed {
 			r.progress.say(h.name, "The restore failed, and the host keeps trying. Its /run/k3s-restore.log has the cause. Interrupt the command, and run it with "+
 				"a different snapshot, or return to the previous servers with: %s", r.cancelCommand())
 			return

@@ -9,11 +9,11 @@ import (
 	"path"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/existinghosts"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/internal/spec/addons"
 	"github.com/capk3s/capk3s/internal/spec/k3srelease"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -96,28 +96,15 @@ func taintAgainstCoreDNS(config k3s.Config) string {
 	return ""
 }
 
-// resources is what a host has for K3s. The sizes are in KiB, and zero if they are unknown.
-type resources struct {
-	memory, swap int
-	hasSDCard    bool
-}
-
 func (r *run) checkResources(ctx context.Context, h *host) error {
 	if !r.isNew(h) {
 		return nil
 	}
-	reported, err := h.survey(ctx, "describe_resources", r.blueprint.configOf(h).DataDir())
+	found, err := h.shell().DescribeResources(ctx, r.blueprint.configOf(h).DataDir())
 	if err != nil {
 		return err
 	}
-	found := resources{hasSDCard: reported.has("sd-card")}
-	found.swap, _ = strconv.Atoi(reported.value("swap")) // An invalid size is unknown.
-	for _, text := range reported["memory"] {
-		if size, err := strconv.Atoi(text); err == nil && (found.memory == 0 || size < found.memory) {
-			found.memory = size
-		}
-	}
-	for _, v := range found.judge(h.server) {
+	for _, v := range judgeResources(found, h.server) {
 		// A cluster that already runs may be able to spare this server.
 		if v.isCertain && r.mode == creation {
 			return errors.New(v.text)
@@ -127,18 +114,18 @@ func (r *run) checkResources(ctx context.Context, h *host) error {
 	return nil
 }
 
-func (found resources) judge(isServer bool) (verdicts []verdict) {
-	size := found.memory >> 10
+func judgeResources(found hostops.Resources, isServer bool) (verdicts []verdict) {
+	size := found.Memory >> 10
 	switch {
-	case found.memory == 0:
-	case isServer && found.memory+found.swap < minServerMemory:
+	case found.Memory == 0:
+	case isServer && found.Memory+found.Swap < minServerMemory:
 		verdicts = append(verdicts, refuse("", "it has %d MiB of memory, which cannot hold a server with the providers. Use a host with 4 GB, or make this one a worker", size))
-	case isServer && found.memory < recommendedServerMemory:
+	case isServer && found.Memory < recommendedServerMemory:
 		verdicts = append(verdicts, doubt("", "it has %d MiB of memory. A server with the providers uses about 2 GB, so it should have 4 GB", size))
-	case found.memory < recommendedWorkerMemory:
+	case found.Memory < recommendedWorkerMemory:
 		verdicts = append(verdicts, doubt("", "it has %d MiB of memory, but K3s needs 512 MB on a worker", size))
 	}
-	if isServer && found.hasSDCard {
+	if isServer && found.HasSDCard {
 		verdicts = append(verdicts, doubt("", "K3s' data directory is on an SD card, which is too slow for etcd and wears out. Use an SSD"))
 	}
 	return verdicts
@@ -147,15 +134,15 @@ func (found resources) judge(isServer bool) (verdicts []verdict) {
 // checkArchitecture returns an error if K3s or the providers have no binary for a host. Call it after all hosts were inspected.
 func (r *run) checkArchitecture(h *host) error {
 	switch {
-	case r.isNew(h) && !slices.Contains(k3sArchitectures, h.architecture):
-		return fmt.Errorf("K3s has no binary for its architecture %s. Install a 64-bit system, or use a different host", h.architecture)
+	case r.isNew(h) && !slices.Contains(k3sArchitectures, h.Architecture):
+		return fmt.Errorf("K3s has no binary for its architecture %s. Install a 64-bit system, or use a different host", h.Architecture)
 	case r.usesBuild() && !fileExists(r.archiveFor(h)):
-		return fmt.Errorf("the build has no %s for it. Run: make up PLATFORMS=%s", existinghosts.BuildArchive(h.architecture), r.platforms())
-	case r.usesBuild() || !h.server || !r.isNew(h) || slices.Contains(releaseArchitectures, h.architecture):
+		return fmt.Errorf("the build has no %s for it. Run: make up PLATFORMS=%s", existinghosts.BuildArchive(h.Architecture), r.platforms())
+	case r.usesBuild() || !h.server || !r.isNew(h) || slices.Contains(releaseArchitectures, h.Architecture):
 		return nil
 	}
 	problem := fmt.Errorf("a release has no image of the providers for its architecture %s. Install a 64-bit system, make the host a worker, or build in a "+
-		"checkout with: make up PLATFORMS=%s", h.architecture, r.platforms())
+		"checkout with: make up PLATFORMS=%s", h.Architecture, r.platforms())
 	if r.mode != creation {
 		r.progress.warn("host %s: %v", h.name, problem)
 		return nil
@@ -167,7 +154,7 @@ func (r *run) checkArchitecture(h *host) error {
 func (r *run) platforms() string {
 	platforms := map[string]bool{}
 	for _, architecture := range k3sArchitectures {
-		isUsed := slices.ContainsFunc(r.hosts, func(h *host) bool { return h.architecture == architecture })
+		isUsed := slices.ContainsFunc(r.hosts, func(h *host) bool { return h.Architecture == architecture })
 		isBuilt := r.build != "" && fileExists(filepath.Join(r.build, existinghosts.BuildArchive(architecture)))
 		if isUsed || isBuilt {
 			platforms["linux/"+architecture] = true

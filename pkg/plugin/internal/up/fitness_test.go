@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/capk3s/capk3s/internal/existinghosts"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -55,13 +56,13 @@ func TestJudgeSpec_RefusesOnlyWhatKeepsTheProvidersFromStarting(t *testing.T) {
 func TestResources_RefuseOnlyAServerThatCannotHoldTheProviders(t *testing.T) {
 	t.Parallel()
 	const mib = 1 << 10
-	assertVerdict(t, "refusal: it has 900 MiB", resources{memory: 900 * mib, swap: 100 * mib}.judge(true))
-	assertVerdict(t, "warning: it has 900 MiB", resources{memory: 900 * mib, swap: 2048 * mib}.judge(true))
-	assertVerdict(t, "warning: it has 1844 MiB", resources{memory: 1844 * mib}.judge(true))
-	assertVerdict(t, "warning: K3s' data directory is on an SD card", resources{memory: 3790 * mib, hasSDCard: true}.judge(true))
-	assertVerdict(t, "", resources{memory: 900 * mib, hasSDCard: true}.judge(false))
-	assertVerdict(t, "warning: it has 230 MiB", resources{memory: 230 * mib}.judge(false))
-	assertVerdict(t, "", resources{}.judge(true))
+	assertVerdict(t, "refusal: it has 900 MiB", judgeResources(hostops.Resources{Memory: 900 * mib, Swap: 100 * mib}, true))
+	assertVerdict(t, "warning: it has 900 MiB", judgeResources(hostops.Resources{Memory: 900 * mib, Swap: 2048 * mib}, true))
+	assertVerdict(t, "warning: it has 1844 MiB", judgeResources(hostops.Resources{Memory: 1844 * mib}, true))
+	assertVerdict(t, "warning: K3s' data directory is on an SD card", judgeResources(hostops.Resources{Memory: 3790 * mib, HasSDCard: true}, true))
+	assertVerdict(t, "", judgeResources(hostops.Resources{Memory: 900 * mib, HasSDCard: true}, false))
+	assertVerdict(t, "warning: it has 230 MiB", judgeResources(hostops.Resources{Memory: 230 * mib}, false))
+	assertVerdict(t, "", judgeResources(hostops.Resources{}, true))
 }
 
 func TestUp_RefusesUnfitHostsBeforeAnyChange(t *testing.T) {

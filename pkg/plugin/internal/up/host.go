@@ -4,14 +4,11 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
-	_ "embed" // For the script.
-	"encoding/base64"
 	"errors"
 	"fmt"
 	"io"
 	"os"
 	"slices"
-	"strings"
 	"time"
 
 	"golang.org/x/crypto/ssh"
@@ -19,18 +16,10 @@ import (
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
-	"github.com/capk3s/capk3s/internal/existinghosts/hostscript"
 	"github.com/capk3s/capk3s/internal/remote/sshauth"
 	"github.com/capk3s/capk3s/internal/remote/sshclient"
-	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
-
-//go:embed host.sh
-var operations string
-
-// ownDirectory is $own in host.sh.
-const ownDirectory = "/var/lib/cluster-api-k3s-up"
 
 // host is an existing host, and the user's login to it.
 type host struct {
@@ -69,34 +58,14 @@ type host struct {
 	// inspect sets these.
 	report     hostops.Report
 	membership hostops.Membership
-	description
-}
-
-// description is what "up" knows of a host beyond the provider's report.
-type description struct {
-	// architecture has Go's name. serverCA and version are empty unless the host has run K3s.
-	architecture, version string
-	serverCA              []byte
-
-	hasSystemd, hasImage bool
-
-	// hasPrevious is true while a recovery has files of a previous server on the host. previousClaim is empty until they are complete,
-	// and isSetAside is true once its data is moved too.
-	hasPrevious, isSetAside bool
-	previousClaim           string
-
-	// attempts lists the claims of restored servers, until their recovery can no longer be canceled.
-	attempts []string
-
-	// givenUp is the claim of a server that a recovery has replaced, or empty.
-	givenUp string
+	hostops.Description
 }
 
 // userOf returns the account for SSH, with the API's default.
 func userOf(spec infrav1.KThreesSSHHostSpec) string { return cmp.Or(spec.User, "root") }
 
 // hasAttempt reports whether the host's claim is that of a restored server whose recovery can be canceled.
-func (h *host) hasAttempt() bool { return slices.Contains(h.attempts, h.report.Claim) }
+func (h *host) hasAttempt() bool { return slices.Contains(h.Attempts, h.report.Claim) }
 
 func (h *host) readAuthorized(ctx context.Context) error {
 	_, err := h.use(ctx, func(c *sshclient.Connection) (_ string, refused *refusal.Error) {
@@ -145,9 +114,16 @@ func (h *host) use(ctx context.Context, operation func(*sshclient.Connection) (s
 	return "", err
 }
 
+// shell returns the operations that run as root on the host.
+func (h *host) shell() hostops.Shell {
+	return func(ctx context.Context, script string) (string, error) {
+		return h.use(ctx, func(c *sshclient.Connection) (string, *refusal.Error) { return c.Run(script) })
+	}
+}
+
 // operate runs a script of package hostops, and keeps its report.
 func (h *host) operate(ctx context.Context, script string) error {
-	printed, err := h.use(ctx, func(c *sshclient.Connection) (string, *refusal.Error) { return c.Run(script) })
+	printed, err := h.shell()(ctx, script)
 	if err != nil {
 		return err
 	}
@@ -188,50 +164,6 @@ func (h *host) erase(ctx context.Context, id string) error {
 	return fmt.Errorf("the cleanup failed: %s", cmp.Or(h.report.Failure, "it was interrupted"))
 }
 
-// reports maps the keys of the lines that host.sh has reported to their values.
-type reports map[string][]string
-
-func (r reports) has(key string) bool { return r[key] != nil }
-
-func (r reports) value(key string) string { return strings.Join(r[key], "") }
-
-// call runs a function of host.sh as root.
-func (h *host) call(ctx context.Context, words ...string) (reports, error) {
-	return h.callWith(ctx, "", words...)
-}
-
-// callWith is like call, with further functions.
-func (h *host) callWith(ctx context.Context, functions string, words ...string) (reports, error) {
-	script := operations + functions + hostscript.Words(words...) + "\nreport done"
-	printed, err := h.use(ctx, func(c *sshclient.Connection) (string, *refusal.Error) { return c.Run(script) })
-	if err != nil {
-		return nil, err
-	}
-	reported, lastWords := reports{}, "it printed nothing"
-	for line := range strings.Lines(printed) {
-		if _, entry, found := strings.Cut(line, "k3s-up: "); found {
-			key, value, _ := strings.Cut(strings.TrimSpace(entry), " ")
-			reported[key] = append(reported[key], value)
-		} else {
-			lastWords = firstWords(output.OneLine(line), 300)
-		}
-	}
-	if !reported.has("done") {
-		return nil, fmt.Errorf("the step %s failed: %s", words[0], lastWords)
-	}
-	return reported, nil
-}
-
-// firstWords shortens a line between words, because the redaction would not recognize a part of a secret.
-func firstWords(line string, limit int) string {
-	if len(line) <= limit {
-		return line
-	}
-	return line[:strings.LastIndex(line[:limit], " ")+1] + "..."
-}
-
-var architectures = map[string]string{"x86_64": "amd64", "aarch64": "arm64", "armv7l": "arm", "armv8l": "arm"}
-
 // inspect reads the host's claim, and checks a host without one as the provider does. It changes nothing.
 func (h *host) inspect(ctx context.Context) error {
 	if err := h.operate(ctx, hostops.ReadMembership()); err != nil {
@@ -241,18 +173,8 @@ func (h *host) inspect(ctx context.Context) error {
 	if err := h.operate(ctx, hostops.Inspect(&infrav1.KThreesSSHHost{Spec: h.spec}, time.Now())); err != nil {
 		return err
 	}
-	reported, err := h.call(ctx, "describe", recoveryDropIn)
-	machine := reported.value("architecture")
-	h.description = description{
-		architecture: cmp.Or(architectures[machine], machine), version: reported.value("version"),
-		hasSystemd: reported.has("systemd"), hasImage: reported.has("image"),
-		hasPrevious: reported.has("previous"), isSetAside: reported.has("moved"), previousClaim: reported.value("previous"),
-		attempts: slices.DeleteFunc(reported["attempt"], func(id string) bool { return id == "" }), givenUp: reported.value("given-up"),
-	}
-	for _, encoded := range reported["ca"] {
-		bundle, _ := base64.StdEncoding.DecodeString(encoded) // A damaged file matches no cluster.
-		h.serverCA = append(h.serverCA, bundle...)
-	}
+	var err error
+	h.Description, err = h.shell().Describe(ctx, recoveryDropIn)
 	return err
 }
 
@@ -264,16 +186,16 @@ func (h *host) belongsTo(b *blueprint) bool {
 // hasCAOf also compares the host's assignment, because users can give several clusters the same CAs, or CAs with the same root.
 func (h *host) hasCAOf(b *blueprint) bool {
 	if h.membership.ClusterID != "" && b.id() != "" {
-		return h.membership.ClusterID == b.id() && b.sharesRoot(h.serverCA)
+		return h.membership.ClusterID == b.id() && b.sharesRoot(h.ServerCA)
 	}
-	return b.hasServerCA(h.serverCA)
+	return b.hasServerCA(h.ServerCA)
 }
 
 // isAttemptOn reports whether a recovery of the cluster has begun on a host that has no other claim.
 func (b *blueprint) isAttemptOn(h *host) bool {
-	hasOtherClaim := h.report.Claim != "" && !h.hasAttempt() && h.report.Claim != h.previousClaim
-	isKnown := slices.ContainsFunc(h.attempts, func(id string) bool { return b.machineWith(id) != nil })
-	hasOwnData := h.hasPrevious && h.hasCAOf(b)
+	hasOtherClaim := h.report.Claim != "" && !h.hasAttempt() && h.report.Claim != h.PreviousClaim
+	isKnown := slices.ContainsFunc(h.Attempts, func(id string) bool { return b.machineWith(id) != nil })
+	hasOwnData := h.HasPrevious && h.hasCAOf(b)
 	return !hasOtherClaim && (isKnown || hasOwnData)
 }
 
@@ -281,7 +203,7 @@ func (h *host) owner() string { return cmp.Or(h.report.Owner, h.report.Claim) }
 
 // copyFile copies a local file to the host, unless it is there. announce is called before a transfer.
 func (h *host) copyFile(ctx context.Context, from, to string, announce func()) error {
-	if reported, err := h.call(ctx, "look_for", to); err != nil || !reported.has("missing") {
+	if isMissing, err := h.shell().PrepareUpload(ctx, to); err != nil || !isMissing {
 		return err
 	}
 	sum, err := checksum(from)
@@ -295,12 +217,12 @@ func (h *host) copyFile(ctx context.Context, from, to string, announce func()) e
 	defer file.Close()
 	announce()
 	_, err = h.use(ctx, func(c *sshclient.Connection) (string, *refusal.Error) {
-		return "", c.Upload(to+".part", io.NewSectionReader(file, 0, 1<<62))
+		return "", c.Upload(hostops.PartialFile(to), io.NewSectionReader(file, 0, 1<<62))
 	})
-	if err == nil {
-		_, err = h.call(ctx, "accept", to, sum)
+	if err != nil {
+		return err
 	}
-	return err
+	return h.shell().AcceptUpload(ctx, to, sum)
 }
 
 // download streams a file from the host. It does not retry, because the writer has received a part.

@@ -67,10 +67,3 @@ func TestCommandLog_LeavesAFileThatHasTheCommandsOutput(t *testing.T) {
 	require.NoError(t, err)
 	assert.Empty(t, content)
 }
-
-func TestFirstWords_NeverCutsAWord(t *testing.T) {
-	t.Parallel()
-	for line, want := range map[string]string{"short": "short", "the token K10abcdef": "the token ...", "K10abcdefabcdef": "..."} {
-		assert.Equal(t, want, firstWords(line, 14))
-	}
-}

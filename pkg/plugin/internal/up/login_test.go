@@ -18,8 +18,10 @@ import (
 	"golang.org/x/crypto/ssh"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/internal/remote/openssh"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/hosts"
+	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/test/programs"
 	"github.com/capk3s/capk3s/test/sshserver"
 )
@@ -67,9 +69,9 @@ func (l *laptop) write(name, content string) {
 func (l *laptop) handle(command string, stdin io.Reader, stdout io.Writer) error {
 	script, err := io.ReadAll(stdin)
 	switch {
-	case bytes.Contains(script, []byte(addressScript)):
-		_, err = io.WriteString(stdout, "k3s-up-connection: 192.0.2.1 50000 192.0.2.11 22\n")
-	case bytes.Contains(script, []byte(sudoScript)):
+	case bytes.Contains(script, []byte("'describe_login'")):
+		_, err = io.WriteString(stdout, "k3s-report: connection 192.0.2.1 50000 192.0.2.11 22\n")
+	case bytes.Contains(script, []byte("'check_sudo'")):
 		_, err = io.WriteString(stdout, l.sudoOutput)
 	case strings.Contains(command, "sudo") && l.sudoOutput != "":
 		return sshserver.ExitStatus(1)
@@ -165,7 +167,7 @@ func TestResolveHosts_RefusesAServerBehindAJumpHostThatDoesNotForward(t *testing
 
 func TestChooseUser_FallsBackToRoot(t *testing.T) {
 	t.Parallel()
-	const needsPassword = "k3s-up-sudo: sudo: a password is required\n"
+	const needsPassword = "k3s-report: sudo sudo: a password is required\n"
 	for name, tc := range map[string]struct{ accepted, sudoOutput, user, err string }{
 		"both work":                 {accepted: "me root", user: "me"},
 		"only root logs in":         {accepted: "root"},
@@ -215,18 +217,26 @@ func TestUsersFor_PrefersTheNamedUserAndThenTheBackups(t *testing.T) {
 	assert.Equal(t, []string{"me", ""}, r.usersFor(at("192.0.2.12:22", ""), byDefault))
 }
 
+// printingLogin is a [hostops.Login] on which every script prints the same text.
+type printingLogin string
+
+func (l printingLogin) Run(string) (string, *refusal.Error)       { return string(l), nil }
+func (l printingLogin) RunAsUser(string) (string, *refusal.Error) { return string(l), nil }
+
 func TestChooseAddress_ReturnsAnAddressThatOtherHostsCanReach(t *testing.T) {
 	t.Parallel()
-	const source = "k3s-up-source: 192.0.2.11\n"
+	const source = "k3s-report: source 192.0.2.11\n"
 	for printed, want := range map[string]string{
-		"motd\nk3s-up-connection: 10.0.0.1 5 10.0.0.5 2222\n" + source: "10.0.0.5:2222",
-		"k3s-up-connection: 127.0.0.1 5 127.0.0.1 22\n" + source:       "192.0.2.11:22",
-		"k3s-up-connection: fe80::1%eth0 5 fe80::2%eth0 22\n" + source: "192.0.2.11:22",
-		"k3s-up-connection: 2001:db8::1 5 2001:db8::5 22\n":            "[2001:db8::5]:22",
-		"k3s-up-connection: ::1 5 ::1 22\n":                            "",
-		"k3s-up-connection: \n":                                        "",
+		"motd\nk3s-report: connection 10.0.0.1 5 10.0.0.5 2222\n" + source: "10.0.0.5:2222",
+		"k3s-report: connection 127.0.0.1 5 127.0.0.1 22\n" + source:       "192.0.2.11:22",
+		"k3s-report: connection fe80::1%eth0 5 fe80::2%eth0 22\n" + source: "192.0.2.11:22",
+		"k3s-report: connection 2001:db8::1 5 2001:db8::5 22\n":            "[2001:db8::5]:22",
+		"k3s-report: connection ::1 5 ::1 22\n":                            "",
+		"k3s-report: connection \n":                                        "",
 	} {
-		assert.Equal(t, want, chooseAddress(printed), printed)
+		found, refused := hostops.ReadLoginAddresses(printingLogin(printed))
+		require.Nil(t, refused)
+		assert.Equal(t, want, chooseAddress(found), printed)
 	}
 }
 
@@ -234,13 +244,13 @@ func TestSudoAdvice_HasTheCommandForEachCause(t *testing.T) {
 	t.Parallel()
 	const rule, file = "'a.b ALL=(ALL) NOPASSWD: ALL'", "/etc/sudoers.d/zz-a_b"
 	for printed, want := range map[string]string{
-		"k3s-up-sudo: sudo: a password is required\n":                    `ssh -t pi1 "echo ` + rule + " | sudo tee " + file + `"`,
-		"k3s-up-sudo: sudo-rs: interactive authentication is required\n": "sudo needs a password",
-		"k3s-up-sudo: sudo: sorry, you must have a tty to run sudo\n":    `printf '%s\n' 'Defaults:a.b !requiretty' ` + rule + " | sudo tee " + file,
-		"k3s-up-sudo: a.b is not in the sudoers file.\n":                 "as root on the host: echo " + rule + " >" + file,
-		"k3s-up-no-sudo:\nk3s-up-install: apk add sudo\n":                "apk add sudo && echo " + rule + " >" + file,
+		"k3s-report: sudo sudo: a password is required\n":                    `ssh -t pi1 "echo ` + rule + " | sudo tee " + file + `"`,
+		"k3s-report: sudo sudo-rs: interactive authentication is required\n": "sudo needs a password",
+		"k3s-report: sudo sudo: sorry, you must have a tty to run sudo\n":    `printf '%s\n' 'Defaults:a.b !requiretty' ` + rule + " | sudo tee " + file,
+		"k3s-report: sudo a.b is not in the sudoers file.\n":                 "as root on the host: echo " + rule + " >" + file,
+		"k3s-report: no-sudo\nk3s-report: install apk add sudo\n":            "apk add sudo && echo " + rule + " >" + file,
 	} {
-		assert.Contains(t, sudoAdvice(printed, "a.b", "ssh -t pi1"), want)
+		assert.Contains(t, sudoAdvice(hostops.CheckSudo(printingLogin(printed)), "a.b", "ssh -t pi1"), want)
 	}
-	assert.Empty(t, sudoAdvice("k3s-up-sudo: sudo: unable to resolve host pi1\n", "a.b", "ssh -t pi1"))
+	assert.Empty(t, sudoAdvice(hostops.Sudo{Output: "sudo: unable to resolve host pi1"}, "a.b", "ssh -t pi1"))
 }

@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/internal/input"
 	"github.com/capk3s/capk3s/internal/input/manifest"
 	"github.com/capk3s/capk3s/internal/spec/crdschema"
@@ -164,10 +165,10 @@ func (r *run) addImportCommand(b *blueprint) error {
 			continue
 		}
 		commands, _, _ := unstructured.NestedStringSlice(object.Object, path...)
-		if slices.Contains(commands, importCommand) {
+		if slices.Contains(commands, hostops.ImportCommand) {
 			continue
 		}
-		if err := unstructured.SetNestedStringSlice(object.Object, append(commands, importCommand), path...); err != nil {
+		if err := unstructured.SetNestedStringSlice(object.Object, append(commands, hostops.ImportCommand), path...); err != nil {
 			return fmt.Errorf("adding a command to %s %s: %w", object.GetKind(), object.GetName(), err)
 		}
 	}

@@ -40,7 +40,7 @@ func (r *run) checkMembership(h *host) error {
 func foreignHostError(cluster string) error {
 	return fmt.Errorf("it belongs to a different cluster, named %s. To free only this host, delete its KThreesSSHHost in that cluster, and run clusterctl k3s up %[1]s in "+
 		"that cluster's directory. To erase that whole cluster instead, run clusterctl k3s down %[1]s there. If that directory is lost, delete the lines that end "+
-		"with capk3s:%[1]s from the host's ~/.ssh/authorized_keys, and run on the host: sudo rm -rf %s", cluster, ownDirectory)
+		"with capk3s:%[1]s from the host's ~/.ssh/authorized_keys, and run on the host: sudo rm -rf %s", cluster, hostops.OwnDirectory)
 }
 
 func (r *run) openAuthorizations(ctx context.Context) (err error) {

@@ -8,9 +8,9 @@ import (
 	"net"
 	"net/netip"
 	"slices"
-	"strings"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/internal/remote/sshclient"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/hosts"
 	"github.com/capk3s/capk3s/pkg/refusal"
@@ -141,17 +141,17 @@ func (h *host) tryUsers(ctx context.Context, users []string, failures []error, p
 	return false
 }
 
-// addressScript prints the address at which sshd has accepted the connection, and the source of the default IPv4 route. It sends no packet.
-const addressScript = `echo "k3s-up-connection: $SSH_CONNECTION"
-PATH=$PATH:/usr/sbin:/sbin ip -4 route get 203.0.113.1 2>/dev/null | sed -n 's/.* src \([^ ]*\).*/k3s-up-source: \1/p'`
-
 // readAddress replaces a name that only ssh or a jump host resolves.
 func (h *host) readAddress(ctx context.Context) error {
-	printed, err := h.use(ctx, func(c *sshclient.Connection) (string, *refusal.Error) { return c.RunAsUser(addressScript) })
+	var found hostops.LoginAddresses
+	_, err := h.use(ctx, func(c *sshclient.Connection) (_ string, refused *refusal.Error) {
+		found, refused = hostops.ReadLoginAddresses(c)
+		return "", refused
+	})
 	if err != nil {
 		return err
 	}
-	address := chooseAddress(printed)
+	address := chooseAddress(found)
 	if address == "" {
 		return fmt.Errorf("it has reported no IP address at which the other hosts can reach it. In the SSH configuration of %s, set HostName to that address",
 			h.destination)
@@ -161,27 +161,16 @@ func (h *host) readAddress(ctx context.Context) error {
 	return nil
 }
 
-// chooseAddress returns IP:PORT for the output of addressScript, or "". A tunnel can end at a loopback address, and mDNS can return a
+// chooseAddress returns IP:PORT, or "" if no address is usable. A tunnel can end at a loopback address, and mDNS can return a
 // link-local one. It prefers IPv4, as the lookup of a name does.
-func chooseAddress(printed string) string {
-	var accepted, source netip.Addr
-	port := "22"
-	for line := range strings.Lines(printed) {
-		switch fields := strings.Fields(line); {
-		case len(fields) == 5 && fields[0] == "k3s-up-connection:":
-			accepted, _ = netip.ParseAddr(fields[3]) // An invalid address is not chosen.
-			port = fields[4]
-		case len(fields) == 2 && fields[0] == "k3s-up-source:":
-			source, _ = netip.ParseAddr(fields[1])
-		}
-	}
-	candidates := []netip.Addr{source, accepted}
-	if accepted.Unmap().Is4() {
-		candidates = []netip.Addr{accepted.Unmap(), source}
+func chooseAddress(found hostops.LoginAddresses) string {
+	candidates := []netip.Addr{found.Source, found.Accepted}
+	if accepted := found.Accepted.Unmap(); accepted.Is4() {
+		candidates = []netip.Addr{accepted, found.Source}
 	}
 	for _, address := range candidates {
 		if address.IsGlobalUnicast() {
-			return net.JoinHostPort(address.String(), port)
+			return net.JoinHostPort(address.String(), cmp.Or(found.Port, "22"))
 		}
 	}
 	return ""

@@ -11,6 +11,7 @@ import (
 	"sync"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/internal/remote/sshauth"
 	"github.com/capk3s/capk3s/internal/spec/clusternetwork"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -45,7 +46,7 @@ func (n *node) sshAddress() netip.AddrPort {
 	return address
 }
 
-func (n *node) toEndpoint() route { return n.network.endpointRoute(familyOf(n.address)) }
+func (n *node) toEndpoint() hostops.Route { return n.network.endpointRoute(familyOf(n.address)) }
 
 // checkSurroundings runs the checks of a new cluster that mostly wait, all at once. It then records the hosts' addresses.
 func (r *run) checkSurroundings(ctx context.Context) error {
@@ -150,17 +151,12 @@ func (r *run) surveyOtherServers(ctx context.Context) (nodes []*node) {
 
 func (r *run) surveyNode(ctx context.Context, h *host) (*node, error) {
 	b := r.blueprint
-	endpoint := k3s.EndpointOf(b.cluster).Host
-	reported, err := h.survey(ctx, "describe_network", endpoint, b.ranges("cluster-cidr")[0])
+	network, err := h.shell().DescribeNetwork(ctx, k3s.EndpointOf(b.cluster).Host, b.ranges("cluster-cidr")[0])
 	if err != nil {
 		return nil, err
 	}
 	spec := b.specOf(h)
-	n := &node{host: h, network: parseNetwork(reported), config: b.configOf(h), mayBePrepared: mayPrepareHost(spec), isNew: r.isNew(h)}
-	// A server of the cluster may have the virtual IP at this moment.
-	if reported.has("virtual-ip") {
-		n.network.addresses = slices.DeleteFunc(n.network.addresses, func(own interfaceAddress) bool { return own.address.String() == endpoint })
-	}
+	n := &node{host: h, network: hostNetwork(network), config: b.configOf(h), mayBePrepared: mayPrepareHost(spec), isNew: r.isNew(h)}
 	isSet := func(name string) bool { return n.config.Effective(name) != "" || k3s.MaySetElsewhere(spec, name) }
 	n.usesVPN = isSet("vpn-auth") || isSet("vpn-auth-file")
 	n.maySetAddress = isSet("node-ip") || isSet("flannel-iface")

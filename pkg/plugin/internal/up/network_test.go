@@ -2,8 +2,10 @@ package up
 
 import (
 	"context"
+	"maps"
 	"net"
 	"net/netip"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -13,27 +15,34 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
-	"github.com/capk3s/capk3s/internal/existinghosts/hostscript"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/test/taskhost"
 	"github.com/capk3s/capk3s/test/tier"
 )
 
 func TestProbePorts_TellsAClosedPortFromAFilteredOne(t *testing.T) {
 	t.Parallel()
+	want := map[netip.AddrPort]hostops.PortState{}
+	for target, state := range map[string]hostops.PortState{
+		"192.0.2.50:22": hostops.PortOpen, "192.0.2.50:6443": hostops.PortClosed, "192.0.2.50:2379": hostops.PortDropped,
+		"192.0.2.50:2380": hostops.PortRejected, "192.0.2.99:6443": hostops.PortRejected, "[2001:db8::1]:6443": hostops.PortRejected,
+	} {
+		want[netip.MustParseAddrPort(target)] = state
+	}
 	const withoutBash = `mkdir /tmp/tools; for tool in timeout wget; do ln -s "$(command -v busybox)" /tmp/tools/$tool; done; PATH=/tmp/tools`
 	for name, prelude := range map[string]string{"bash": "", "BusyBox": withoutBash} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			s := &site{network: &network{hosts: []*taskhost.Host{taskhost.NewUnused(t)}}}
-			s.hosts[0].Mounts = nil
+			h := taskhost.NewUnused(t)
+			s := &site{network: &network{hosts: []*taskhost.Host{h}}}
 			s.useLAN(`outside iptables -A INPUT -p tcp --dport 2379 -j DROP
 outside iptables -A INPUT -p tcp --dport 2380 -j REJECT --reject-with icmp-host-prohibited`)
-			probes := "192.0.2.50 22 192.0.2.50 6443 192.0.2.50 2379 192.0.2.50 2380 192.0.2.99 6443 2001:db8::1 6443"
-			printed := s.hosts[0].Run("sh", "-c", withNetwork+operations+hostscript.Preflight+surveyFunctions+prelude+"\nprobe_ports "+probes)
-			assert.ElementsMatch(t, []string{
-				"192.0.2.50 22 open\n", "192.0.2.50 6443 closed\n", "192.0.2.50 2379 dropped\n", "192.0.2.50 2380 rejected\n", "192.0.2.99 6443 rejected\n",
-				"2001:db8::1 6443 rejected\n",
-			}, strings.Split(printed, "k3s-up: port ")[1:], s.hosts[0].Read("/test/network.log"))
+			shell := hostops.Shell(func(_ context.Context, script string) (string, error) {
+				return h.Run("sh", "-c", withNetwork+prelude+"\n"+script), nil
+			})
+			states, err := shell.ProbePorts(t.Context(), slices.Collect(maps.Keys(want)))
+			require.NoError(t, err)
+			assert.Equal(t, want, states, h.Read("/test/network.log"))
 		})
 	}
 }
@@ -74,7 +83,7 @@ func TestUp_RefusesAServerThatThisComputerCannotReach(t *testing.T) {
 
 func TestProbeFromHere_RecognizesAClosedPortOnWindowsToo(t *testing.T) {
 	t.Parallel()
-	for errno, want := range map[syscall.Errno]portState{syscall.ECONNREFUSED: portClosed, 10061: portClosed, syscall.EHOSTUNREACH: portRejected} {
+	for errno, want := range map[syscall.Errno]hostops.PortState{syscall.ECONNREFUSED: hostops.PortClosed, 10061: hostops.PortClosed, syscall.EHOSTUNREACH: hostops.PortRejected} {
 		s := &session{systems: systems{dial: func(context.Context, string, string) (net.Conn, error) { return nil, &net.OpError{Err: errno} }}}
 		state, err := s.probeFromHere(t.Context(), &host{}, netip.MustParseAddrPort("192.0.2.11:6443"))
 		require.NoError(t, err)

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
 	"net/netip"
 	"slices"
 	"strconv"
@@ -15,6 +14,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/internal/remote/openssh"
 	"github.com/capk3s/capk3s/internal/remote/tunnel"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -25,7 +25,7 @@ const (
 	etcdPeerPort   = 2380
 	kubeletPort    = 10250
 
-	// portTimeout is that of survey.sh.
+	// portTimeout is the same as that of [hostops.Shell.ProbePorts].
 	portTimeout = 5 * time.Second
 
 	// refusedOnWindows is WSAECONNREFUSED, which does not match [syscall.ECONNREFUSED].
@@ -33,17 +33,6 @@ const (
 
 	// maxNamedSources limits the list in a message.
 	maxNamedSources = 4
-)
-
-// portState is the result of a probe. It is empty if the host has no program for that.
-type portState string
-
-const (
-	portOpen portState = "open"
-	// portClosed means that the destination has responded, so the port will be reachable once K3s listens.
-	portClosed   portState = "closed"
-	portDropped  portState = "dropped"
-	portRejected portState = "rejected"
 )
 
 // probe is one TCP connection that the cluster needs.
@@ -55,11 +44,12 @@ type probe struct {
 	// isVital is false if only a feature needs the connection. mustBeOpen is true if a program already listens.
 	isVital, mustBeOpen bool
 
-	state portState
+	// state is empty if the host has no program for probes.
+	state hostops.PortState
 }
 
 func (p *probe) hasFailed() bool {
-	return p.state == portDropped || p.state == portRejected || (p.mustBeOpen && p.state == portClosed)
+	return p.state == hostops.PortDropped || p.state == hostops.PortRejected || (p.mustBeOpen && p.state == hostops.PortClosed)
 }
 
 // portPlan has the settings that determine the probes.
@@ -108,7 +98,7 @@ func (plan portPlan) probes(nodes []*node) (probes []*probe) {
 		}
 		if server.isNew && !plan.hasLoadBalancer {
 			// A firewall on the way may admit only the virtual IP, but the host's own rarely does.
-			isCertain := server == plan.owner || (plan.owner == nil && server.network.firewall != "")
+			isCertain := server == plan.owner || (plan.owner == nil && server.network.Firewall != "")
 			add(nil, server, server.addressForClients(), plan.apiPort, isCertain && !plan.hasProxy)
 		}
 	}
@@ -118,11 +108,11 @@ func (plan portPlan) probes(nodes []*node) (probes []*probe) {
 	// These are not vital, because some load balancers drop connections until they have a healthy server.
 	for _, n := range nodes {
 		if n.isNew {
-			add(n, nil, n.toEndpoint().destination, plan.endpointPort, false)
+			add(n, nil, n.toEndpoint().Destination, plan.endpointPort, false)
 		}
 	}
 	if first := nodes[0]; first.isNew && !plan.hasProxy {
-		add(nil, nil, first.toEndpoint().destination, plan.endpointPort, false)
+		add(nil, nil, first.toEndpoint().Destination, plan.endpointPort, false)
 	}
 	return probes
 }
@@ -138,8 +128,8 @@ func (n *node) apiAddressFor(client *node) netip.Addr {
 
 // addressForClients returns the address that stands for the endpoint until a server has that.
 func (n *node) addressForClients() netip.Addr {
-	if toEndpoint := n.toEndpoint(); toEndpoint.isOnLink() && toEndpoint.source.IsGlobalUnicast() {
-		return toEndpoint.source
+	if toEndpoint := n.toEndpoint(); toEndpoint.IsOnLink() && toEndpoint.Source.IsGlobalUnicast() {
+		return toEndpoint.Source
 	}
 	return n.sshAddress().Addr()
 }
@@ -183,40 +173,34 @@ func (n *node) runProbes(ctx context.Context, probes []*probe) error {
 	if len(own) == 0 {
 		return nil
 	}
-	words := []string{"probe_ports"}
+	var targets []netip.AddrPort
 	for _, p := range own {
-		words = append(words, p.target.Addr().String(), strconv.Itoa(int(p.target.Port())))
+		targets = append(targets, p.target)
 	}
-	reported, err := n.survey(ctx, words...)
-	states := map[string]portState{}
-	for _, entry := range reported["port"] {
-		if fields := strings.Fields(entry); len(fields) == 3 {
-			states[net.JoinHostPort(fields[0], fields[1])] = portState(fields[2])
-		}
-	}
+	states, err := n.shell().ProbePorts(ctx, targets)
 	for _, p := range own {
-		p.state = states[p.target.String()]
+		p.state = states[p.target]
 	}
 	return err
 }
 
 // probeFromHere returns an error if a host behind a jump host does not forward connections.
-func (s *session) probeFromHere(ctx context.Context, h *host, target netip.AddrPort) (portState, error) {
+func (s *session) probeFromHere(ctx context.Context, h *host, target netip.AddrPort) (hostops.PortState, error) {
 	ctx, cancel := context.WithTimeout(ctx, portTimeout)
 	defer cancel()
 	conn, err := s.dialFromHere(ctx, h, target.String())
 	switch {
 	case err == nil:
 		_ = conn.Close()
-		return portOpen, nil
+		return hostops.PortOpen, nil
 	case errors.Is(err, syscall.ECONNREFUSED), errors.Is(err, refusedOnWindows):
-		return portClosed, nil
+		return hostops.PortClosed, nil
 	case errors.Is(err, openssh.ErrProhibited):
 		return "", fmt.Errorf("host %s: %w", h.name, err)
 	case ctx.Err() != nil:
-		return portDropped, nil
+		return hostops.PortDropped, nil
 	}
-	return portRejected, nil
+	return hostops.PortRejected, nil
 }
 
 // judgePorts returns a verdict for each destination that is filtered, or whose firewall would filter the traffic of Pods.
@@ -233,7 +217,7 @@ func judgePorts(nodes []*node, probes []*probe, rules firewallRules) (verdicts [
 			v := doubt(n.name, "%s. %s", describeFailures(failed[n]), rules.remedyFor(n))
 			v.isCertain = slices.ContainsFunc(failed[n], func(p *probe) bool { return p.isVital })
 			verdicts = append(verdicts, v.unlessPrepared(n.isNew && n.mayBePrepared))
-		case n.isNew && n.network.firewall != "" && !n.network.admitsPods:
+		case n.isNew && n.network.Firewall != "" && !n.network.AdmitsPods:
 			verdicts = append(verdicts, doubt(n.name, "its firewall may block the traffic of Pods and UDP. %s", rules.remedyFor(n)))
 		}
 	}
@@ -248,7 +232,7 @@ func judgePorts(nodes []*node, probes []*probe, rules firewallRules) (verdicts [
 func describeFailures(failed []*probe) string {
 	type failure struct {
 		target netip.AddrPort
-		state  portState
+		state  hostops.PortState
 	}
 	var failures []failure
 	sources := map[failure][]string{}
@@ -262,8 +246,8 @@ func describeFailures(failed []*probe) string {
 		}
 		sources[f] = append(sources[f], source)
 	}
-	symptoms := map[portState]string{
-		portDropped: "filtered (no response)", portRejected: "filtered (rejected, or no route)", portClosed: "closed (refused)",
+	symptoms := map[hostops.PortState]string{
+		hostops.PortDropped: "filtered (no response)", hostops.PortRejected: "filtered (rejected, or no route)", hostops.PortClosed: "closed (refused)",
 	}
 	var endings []string
 	ports := map[string][]string{}

@@ -18,7 +18,7 @@ func (r *run) stopPreviousCluster(ctx context.Context) error {
 		switch {
 		case r.blueprint.releases(h):
 			r.progress.say(h.name, "Stopping K3s and all Pods")
-			_, err = h.call(ctx, "stop_k3s", h.report.Claim, "*")
+			err = h.shell().StopK3s(ctx, h.report.Claim, "*")
 		case r.blueprint.keepsWorker(h):
 			err = r.stopWorker(ctx, h)
 		}
@@ -29,8 +29,7 @@ func (r *run) stopPreviousCluster(ctx context.Context) error {
 // stopWorker keeps the worker's providers from acting on the objects of a different server.
 func (r *run) stopWorker(ctx context.Context, h *host) error {
 	r.progress.say(h.name, "Stopping K3s and the providers. Other Pods keep running")
-	_, err := h.call(ctx, "stop_k3s", h.report.Claim, "capi-*")
-	return err
+	return h.shell().StopK3s(ctx, h.report.Claim, "capi-*")
 }
 
 // clearFirstHost leaves the first host without a claim. It sets a previous server aside, and erases the server of an earlier attempt.
@@ -68,7 +67,7 @@ func (r *run) clearFirstHost(ctx context.Context) error {
 // clearEarlierRecovery makes room on a host that still has the data from before a recovery that was handed over, but did not finish.
 func (r *run) clearEarlierRecovery(ctx context.Context, h *host) error {
 	switch {
-	case !h.hasPrevious || len(h.attempts) > 0:
+	case !h.HasPrevious || len(h.Attempts) > 0:
 		return nil
 	case h.report.Claim != "":
 		return h.perform(ctx, hostops.AbsorbPrevious())
@@ -83,7 +82,7 @@ func (r *run) handOverRecovery(ctx context.Context) error {
 	err := onEach(r.hosts, func(h *host) error {
 		if r.blueprint.releases(h) {
 			// The cancellation of a later recovery must not start this server beside the restored one.
-			if _, err := h.call(ctx, "give_up", h.report.Claim); err != nil {
+			if err := h.shell().GiveUp(ctx, h.report.Claim); err != nil {
 				return err
 			}
 		}
@@ -98,9 +97,9 @@ func (r *run) handOverRecovery(ctx context.Context) error {
 // erasePreviousData only warns of a failure, so that a lost host does not keep the recovery from its end.
 func (r *run) erasePreviousData(ctx context.Context) error {
 	_, first := r.first()
-	hosts := slices.DeleteFunc(slices.Clone(r.hosts), func(h *host) bool { return h != first && !h.hasPrevious })
+	hosts := slices.DeleteFunc(slices.Clone(r.hosts), func(h *host) bool { return h != first && !h.HasPrevious })
 	err := onEach(hosts, func(h *host) error {
-		if err := h.inspect(ctx); err != nil || !h.hasPrevious {
+		if err := h.inspect(ctx); err != nil || !h.HasPrevious {
 			return err
 		}
 		r.progress.say(h.name, "Erasing the previous server's data")

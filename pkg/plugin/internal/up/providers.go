@@ -15,14 +15,12 @@ import (
 
 	"github.com/capk3s/capk3s/config"
 	"github.com/capk3s/capk3s/internal/existinghosts"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 )
 
 // clusterAPIVersion is the version in go.mod.
 const clusterAPIVersion = "v1.14.2"
-
-// importCommand is the command of a bootstrap that imports the image from "make up".
-const importCommand = "[ ! -e " + ownDirectory + "/import.sh ] || sh " + ownDirectory + "/import.sh"
 
 const fieldOwner = client.FieldOwner("clusterctl-k3s")
 
@@ -47,11 +45,11 @@ func findBuild() string {
 
 // usesBuild reports whether the providers come from "make up".
 func (r *run) usesBuild() bool {
-	return r.build != "" && slices.Contains(r.blueprint.serverSpec().PreK3sCommands, importCommand)
+	return r.build != "" && slices.Contains(r.blueprint.serverSpec().PreK3sCommands, hostops.ImportCommand)
 }
 
 func (r *run) archiveFor(h *host) string {
-	return filepath.Join(r.build, existinghosts.BuildArchive(h.architecture))
+	return filepath.Join(r.build, existinghosts.BuildArchive(h.Architecture))
 }
 
 func (r *run) buildTag() (string, error) {
@@ -61,10 +59,10 @@ func (r *run) buildTag() (string, error) {
 
 // checkToolsForRecovery returns an error if the snapshot's providers could not start on the first host, or be replaced.
 func (r *run) checkToolsForRecovery(ctx context.Context, first *host) error {
-	needsBuild := slices.Contains(r.blueprint.serverSpec().PreK3sCommands, importCommand)
+	needsBuild := slices.Contains(r.blueprint.serverSpec().PreK3sCommands, hostops.ImportCommand)
 	lacksProviders := r.source.content != nil && !r.source.content.HasProviders
 	switch {
-	case needsBuild && r.build == "" && !first.hasImage:
+	case needsBuild && r.build == "" && !first.HasImage:
 		return fmt.Errorf("the cluster's providers come from a checkout, and host %s lacks their image. Run make up there, and use its out/bin/clusterctl", first.name)
 	case lacksProviders:
 		return r.fetchManifests(ctx)
@@ -73,9 +71,6 @@ func (r *run) checkToolsForRecovery(ctx context.Context, first *host) error {
 	}
 	return nil
 }
-
-// imageFile returns the path of a build's image on a host.
-func imageFile(tag string) string { return ownDirectory + "/images/" + tag + ".tar.gz" }
 
 func (r *run) provideImage(ctx context.Context, h *host) error {
 	if !r.usesBuild() {
@@ -86,11 +81,10 @@ func (r *run) provideImage(ctx context.Context, h *host) error {
 		return err
 	}
 	announce := func() { r.progress.say(h.name, "Copying the providers' image") }
-	if err := h.copyFile(ctx, r.archiveFor(h), imageFile(tag), announce); err != nil {
+	if err := h.copyFile(ctx, r.archiveFor(h), hostops.ImageFile(tag), announce); err != nil {
 		return err
 	}
-	_, err = h.call(ctx, "install_import")
-	return err
+	return h.shell().InstallImport(ctx)
 }
 
 // applyPolicy applies the policy of a cluster that manages itself.

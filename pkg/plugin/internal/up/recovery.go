@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"net/netip"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -89,19 +88,19 @@ func (r *run) addRestoredServer(ctx context.Context, erased []*host) error {
 
 // checkRestoreOn runs the checks that only the first host needs. No space becomes free there, because its previous data stays.
 func (r *run) checkRestoreOn(ctx context.Context, h *host) error {
-	if !h.hasSystemd {
+	if !h.HasSystemd {
 		return errors.New("it has no systemd")
 	}
 	// The host needs room for K3s, its first images, the snapshot, and the database with the copy from which etcd builds it.
 	kibibytes := 1<<20 + 3*r.source.size>>10
-	reported, err := h.call(ctx, "check_restore_host", strconv.FormatInt(kibibytes, 10))
+	found, err := h.shell().CheckRestoreHost(ctx, kibibytes)
 	switch {
 	case err != nil:
 		return err
-	case reported.has("missing"):
-		return fmt.Errorf("it has no %s. Install it", reported["missing"][0])
-	case reported.has("full"):
-		return fmt.Errorf("the disk of %s has less than %d MiB free. Free that space, or add an unused server", reported["full"][0], kibibytes>>10)
+	case len(found.MissingTools) > 0:
+		return fmt.Errorf("it has no %s. Install it", found.MissingTools[0])
+	case len(found.FullDirectories) > 0:
+		return fmt.Errorf("the disk of %s has less than %d MiB free. Free that space, or add an unused server", found.FullDirectories[0], kibibytes>>10)
 	}
 	return nil
 }
@@ -111,7 +110,7 @@ func (r *run) checkRestoreOn(ctx context.Context, h *host) error {
 func (r *run) hostForRestore() *host {
 	servers := r.namedServers()
 	for _, isPreferred := range []func(*host) bool{
-		func(h *host) bool { return len(h.attempts) > 0 },
+		func(h *host) bool { return len(h.Attempts) > 0 },
 		func(h *host) bool { return h.report.Claim == "" },
 	} {
 		if i := slices.IndexFunc(servers, isPreferred); i >= 0 {

@@ -224,9 +224,9 @@ func (r *run) adoptVersion() error {
 	known := []string{saved, b.controlPlane.Spec.Version}
 	for _, h := range r.hosts {
 		// A worker reports its own version, and must not make the servers skip a minor version.
-		isPlausible := h.server || saved != "" || !k3s.SkipsMinor(b.controlPlane.Spec.Version, h.version)
+		isPlausible := h.server || saved != "" || !k3s.SkipsMinor(b.controlPlane.Spec.Version, h.Version)
 		if isPlausible && (saved == "" || b.keepsWorker(h)) {
-			known = append(known, h.version)
+			known = append(known, h.Version)
 		}
 	}
 	version := cmp.Or(r.version, etcdsnapshot.Newest(known...))
@@ -268,7 +268,7 @@ func (r *run) checkWorkersAgainst(version string) error {
 		var workers string
 		switch {
 		case b.keepsWorker(h):
-			workers = h.version
+			workers = h.Version
 		case !h.server && b.workers != nil:
 			workers = b.workers.Spec.Template.Spec.Version
 		}

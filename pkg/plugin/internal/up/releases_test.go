@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/capk3s/capk3s/hack/checkout"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/test/releases"
 	"github.com/capk3s/capk3s/test/snapshotfile"
 	"github.com/capk3s/capk3s/test/taskhost"
@@ -60,7 +61,7 @@ func TestCaptureFixtures(t *testing.T) {
 		}
 		// These files are binary, and the stand-in for K3s does not read them.
 		for path := range files.Host {
-			if strings.HasPrefix(path, ownDirectory+"/snapshot-") || strings.Contains(path, "/db/snapshots/") {
+			if strings.HasPrefix(path, hostops.OwnDirectory+"/snapshot-") || strings.Contains(path, "/db/snapshots/") {
 				delete(files.Host, path)
 			}
 		}

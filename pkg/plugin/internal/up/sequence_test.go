@@ -305,6 +305,6 @@ func (w *world) finish() {
 	}
 	for _, h := range w.hosts {
 		require.Equal(w.t, w.userKey.Line, h.Read(authorizedKeys), h.name)
-		require.NoDirExists(w.t, h.Path(ownDirectory), h.name)
+		require.NoDirExists(w.t, h.Path(hostops.OwnDirectory), h.name)
 	}
 }

@@ -246,7 +246,7 @@ func (w *world) observe(u *user) {
 			h.Write(serverCAFile, string(b.serverCA()))
 		}
 		// A cancellation may erase the restored server.
-		if h.read(volumeFile) == "" && h.read(ownDirectory+"/attempts") == "" {
+		if h.read(volumeFile) == "" && h.read(hostops.OwnDirectory+"/attempts") == "" {
 			content := fmt.Sprintf("%s %s", u.namespace, h.claim())
 			h.Write(volumeFile, content)
 			w.volumes[content] = h
@@ -273,7 +273,7 @@ func (w *world) erase(h *worldHost) {
 
 func (w *world) reinstall(h *worldHost) {
 	w.erase(h)
-	h.Host.Run("rm", "-rf", ownDirectory, taskhost.DataDir)
+	h.Host.Run("rm", "-rf", hostops.OwnDirectory, taskhost.DataDir)
 	h.Write(authorizedKeys, w.userKey.Line)
 }
 

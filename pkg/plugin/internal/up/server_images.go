@@ -124,8 +124,8 @@ var errNoImage = errors.New("the host lacks the image")
 
 // checkImage returns errNoImage if the providers could not start on the host with a build.
 func (h *host) checkImage(ctx context.Context, tag string) error {
-	reported, err := h.call(ctx, "find_image", imageFile(tag))
-	if err == nil && !reported.has("found") {
+	hasImage, err := h.shell().HasImage(ctx, tag)
+	if err == nil && !hasImage {
 		return errNoImage
 	}
 	return err

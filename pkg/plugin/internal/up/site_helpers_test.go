@@ -15,6 +15,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 )
 
 // dial connects to an address in the site's network.
@@ -45,8 +46,8 @@ func (s *site) move(n int) {
 func (s *site) removeRecords() {
 	require.NoError(s.t, os.Remove(s.path("lab.authorizations")))
 	for _, h := range s.hosts {
-		h.Remove(ownDirectory + "/cluster")
-		h.Remove(ownDirectory + "/keys")
+		h.Remove(hostops.OwnDirectory + "/cluster")
+		h.Remove(hostops.OwnDirectory + "/keys")
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/capk3s/capk3s/internal/etcdsnapshot"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/internal/input/backupfile"
 )
 
@@ -46,7 +47,7 @@ func findSnapshot(name string) (snapshotSource, error) {
 	if err != nil {
 		return snapshotSource{}, fmt.Errorf("reading the snapshot: %w", err)
 	}
-	source := snapshotSource{file: name, encrypted: isEncrypted(name), onHost: ownDirectory + "/snapshot-" + sum[:16]}
+	source := snapshotSource{file: name, encrypted: isEncrypted(name), onHost: hostops.OwnDirectory + "/snapshot-" + sum[:16]}
 	if archive, err := zip.OpenReader(name); err == nil {
 		defer archive.Close()
 		source.onHost += ".zip"

@@ -66,10 +66,10 @@ func (r *run) removeStaleObjects(ctx context.Context) error {
 	return onEach(r.hosts, func(h *host) (err error) {
 		switch {
 		case h == first:
-			_, err = h.call(ctx, "end_recovery", recoveryDropIn)
+			err = h.shell().EndRecovery(ctx, recoveryDropIn)
 		case r.blueprint.keepsWorker(h):
 			r.progress.say(h.name, "Starting K3s")
-			_, err = h.call(ctx, "start_k3s", h.report.Claim)
+			err = h.shell().StartK3s(ctx, h.report.Claim)
 		}
 		return err
 	})

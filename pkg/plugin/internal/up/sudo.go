@@ -7,26 +7,16 @@ import (
 	"strings"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/internal/remote/sshclient"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// sudoScript prints why sudo fails, or that it is missing, followed by the command that installs it.
-const sudoScript = `if command -v sudo >/dev/null; then
-	LC_ALL=C sudo -n sh -c : 2>&1 | sed 's/^/k3s-up-sudo: /'
-else
-	echo k3s-up-no-sudo:
-	for install in 'apt-get install -y' 'dnf install -y' 'yum install -y' 'zypper install -y' 'apk add' 'pacman -S --noconfirm'; do
-		! PATH=$PATH:/usr/sbin:/sbin command -v "${install%% *}" >/dev/null || { echo "k3s-up-install: $install sudo"; break; }
-	done
-fi`
-
 var (
-	sudoNeedsTerminal = regexp.MustCompile(`k3s-up-sudo: .*must have a tty`)
-	sudoNeedsPassword = regexp.MustCompile(`k3s-up-sudo: .*(password|authentication) is required`)
-	sudoIsDenied      = regexp.MustCompile(`k3s-up-sudo: .*(not in the sudoers|not allowed|may not run|afraid I can't)`)
-	sudoInstaller     = regexp.MustCompile(`k3s-up-install: ([a-zA-Z -]+ sudo)\n`)
+	sudoNeedsTerminal = regexp.MustCompile(`must have a tty`)
+	sudoNeedsPassword = regexp.MustCompile(`(password|authentication) is required`)
+	sudoIsDenied      = regexp.MustCompile(`(not in the sudoers|not allowed|may not run|afraid I can't)`)
 
 	plainUser = regexp.MustCompile(`^[a-z_][a-z0-9_.-]*$`)
 
@@ -37,16 +27,15 @@ var (
 // explainRefusal returns the error of an operation. If sudo is the cause, it has the command that corrects that.
 func (h *host) explainRefusal(connection *sshclient.Connection, refused *refusal.Error) error {
 	if refused.Reason == infrav1.LoginFailedReason && userOf(h.spec) != "root" {
-		printed, _ := connection.RunAsUser(sudoScript) // A failure prints nothing.
-		if advice := sudoAdvice(printed, userOf(h.spec), h.sshCommand("-t")); advice != "" {
+		if advice := sudoAdvice(hostops.CheckSudo(connection), userOf(h.spec), h.sshCommand("-t")); advice != "" {
 			return errors.New(advice)
 		}
 	}
 	return errors.New(refused.Message)
 }
 
-// sudoAdvice returns a message for the output of sudoScript, or "" if that shows no known problem. login is the command that logs in.
-func sudoAdvice(printed, user, login string) string {
+// sudoAdvice returns a message for a failure of sudo, or "" if it has no known cause. login is the command that logs in.
+func sudoAdvice(sudo hostops.Sudo, user, login string) string {
 	// The name sorts last, because the last matching rule applies.
 	file := "/etc/sudoers.d/zz-" + notInFileName.ReplaceAllString(user, "_")
 	subject := user
@@ -62,20 +51,19 @@ func sudoAdvice(printed, user, login string) string {
 	}
 	asRoot := "echo " + output.ShellWords(rule) + " >" + file
 	switch {
-	case strings.Contains(printed, "k3s-up-no-sudo:"):
-		if installer := sudoInstaller.FindStringSubmatch(printed); installer != nil {
-			return fmt.Sprintf("sudo is not installed. Log in as root instead, or run as root on the host: %s && %s", installer[1], asRoot)
-		}
+	case sudo.IsMissing && sudo.InstallCommand != "":
+		return fmt.Sprintf("sudo is not installed. Log in as root instead, or run as root on the host: %s && %s", sudo.InstallCommand, asRoot)
+	case sudo.IsMissing:
 		return "sudo is not installed. Log in as root instead, or install sudo, and run as root on the host: " + asRoot
-	case sudoNeedsTerminal.MatchString(printed):
+	case sudoNeedsTerminal.MatchString(sudo.Output):
 		rules := output.ShellWords("Defaults:"+subject+" !requiretty", rule)
 		// An interactive shell expands an exclamation mark between double quotes.
 		return fmt.Sprintf("sudo needs a terminal, which the cluster's logins as %s do not have. To change that, log in with %s, and run: "+
 			`printf '%%s\n' %s | sudo tee %s`, user, login, rules, file)
-	case sudoNeedsPassword.MatchString(printed):
+	case sudoNeedsPassword.MatchString(sudo.Output):
 		return fmt.Sprintf("sudo needs a password, which the cluster cannot enter. To let %s use sudo without one, run: %s\n"+
 			"If %[1]s may not use sudo at all, run as root on the host: %[3]s", user, remotely("echo "+output.ShellWords(rule)+" | sudo tee "+file), asRoot)
-	case sudoIsDenied.MatchString(printed):
+	case sudoIsDenied.MatchString(sudo.Output):
 		return fmt.Sprintf("sudo does not let %s run a shell as root. To change that, run as root on the host: %s", user, asRoot)
 	}
 	return ""

@@ -213,8 +213,3 @@ func TestClusterAPIVersion_IsTheOneInGoMod(t *testing.T) {
 	require.NoError(t, err)
 	assert.Contains(t, string(module), "sigs.k8s.io/cluster-api "+clusterAPIVersion+"\n")
 }
-
-func TestOperations_PassShellcheck(t *testing.T) {
-	t.Parallel()
-	taskhost.Shellcheck(t, operations+surveyFunctions)
-}

@@ -6,6 +6,8 @@ import (
 	"regexp"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 )
 
 // Stage is what the command waits for.
@@ -57,27 +59,9 @@ type Evidence struct {
 type Host struct {
 	Name string
 
-	// LoginError is empty if the other fields are set.
+	// LoginError is empty if the Examination is set.
 	LoginError string
-
-	// Steps has the beginnings of the known lines in bootstrap.log. It never has the output of the user's commands.
-	Steps        []string
-	Bootstrapped bool
-
-	// HasScriptFile is true once the download of the install script has begun, which the log does not show.
-	HasScriptFile bool
-
-	// Service is k3s or k3s-agent, or empty before the installation. State is in the words of systemd or OpenRC.
-	Service, State string
-	OpenRC         bool
-	Restarts       int
-
-	// Exits has the log lines with which K3s last ended, and FirstExit that of its first end. LastError is its last line about any other error.
-	Exits                []string
-	FirstExit, LastError string
-
-	// These are the bytes of an unfinished upload, of an unfinished download of K3s, and of containerd's images.
-	Uploaded, Downloaded, Images int64
+	hostops.Examination
 }
 
 // Route is what is known of the way from this computer to the API.

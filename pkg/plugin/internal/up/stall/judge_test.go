@@ -10,6 +10,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 )
 
 // The texts are those of K3s 469d009fb, Kubernetes 1.36 and containerd 2.3.
@@ -45,8 +47,12 @@ func check(t *testing.T, e Evidence, want verdict) {
 	assert.Equal(t, want.final, slices.ContainsFunc(findings, func(f Finding) bool { return f.Final }), text)
 }
 
+type facts = hostops.Examination
+
+func examined(found facts) Host { return Host{Examination: found} }
+
 func exiting(lines ...string) Host {
-	return Host{Service: "k3s", State: "activating", Restarts: 9, Exits: slices.Repeat(lines, 3)}
+	return examined(facts{Service: "k3s", State: "activating", Restarts: 9, Exits: slices.Repeat(lines, 3)})
 }
 
 func with[T Host | Route | corev1.Pod | corev1.Node | Evidence](value T, change func(*T)) T {
@@ -69,7 +75,7 @@ func TestJudge_ExplainsAHost(t *testing.T) {
 		"first exits":       {with(exiting(unknownFlag), func(h *Host) { h.Restarts = 2 }), verdict{"unknown flag", false}},
 		"corrected":         {with(exiting(unknownFlag), func(h *Host) { h.State = "active" }), verdict{"is active, after 9 restarts", false}},
 		"OpenRC":            {with(exiting(unknownFlag), func(h *Host) { h.State, h.OpenRC = "started", true }), verdict{"keeps exiting", true}},
-		"OpenRC's log":      {Host{Service: "k3s-agent", OpenRC: true}, verdict{"/var/log/k3s-agent.log", false}},
+		"OpenRC's log":      {examined(facts{Service: "k3s-agent", OpenRC: true}), verdict{"/var/log/k3s-agent.log", false}},
 		"a failed first start": {
 			with(exiting(noKeys), func(h *Host) { h.FirstExit = unknownFlag }),
 			verdict{"before it stored the cluster's keys: apiserver exited: unknown flag: --no-such-flag. Correct the cause, and erase", true},
@@ -78,18 +84,18 @@ func TestJudge_ExplainsAHost(t *testing.T) {
 		"an etcd without a commit":   {with(exiting(noIndex), func(h *Host) { h.FirstExit = noIndex }), verdict{"the cluster's keys: . Correct", true}},
 		"a server that has worked":   {with(exiting(noKeys), func(h *Host) { h.Bootstrapped = true }), verdict{"last exited with: preparing server", false}},
 		"waits for its turn": {
-			Host{Service: "k3s", State: "activating", LastError: logTime + `level=info msg="Waiting for other members to finish joining etcd cluster: too many learner members"`},
+			examined(facts{Service: "k3s", State: "activating", LastError: logTime + `level=info msg="Waiting for other members to finish joining etcd cluster: too many learner members"`}),
 			verdict{"The last error of K3s is: Waiting for other members", false},
 		},
 		"no bootstrap":   {Host{}, verdict{"has not reported a step", false}},
-		"user's command": {Host{Steps: []string{"k3s-bootstrap: running preK3sCommands/001"}}, verdict{"a command of the spec: Running preK3sCommands/001", false}},
-		"slow script":    {Host{Steps: []string{"k3s-bootstrap: running preK3sCommands/001"}, HasScriptFile: true}, verdict{"step: Downloading K3s' install script", false}},
+		"user's command": {examined(facts{Steps: []string{"k3s-bootstrap: running preK3sCommands/001"}}), verdict{"a command of the spec: Running preK3sCommands/001", false}},
+		"slow script":    {examined(facts{Steps: []string{"k3s-bootstrap: running preK3sCommands/001"}, HasScriptFile: true}), verdict{"step: Downloading K3s' install script", false}},
 		"no DNS": {
-			Host{Steps: []string{"curl: (6)", "k3s-bootstrap: cannot download the install script", "k3s-bootstrap: attempt 1 of"}},
+			examined(facts{Steps: []string{"curl: (6)", "k3s-bootstrap: cannot download the install script", "k3s-bootstrap: attempt 1 of"}}),
 			verdict{"cannot download the install script: the name cannot be resolved", false},
 		},
-		"no such version": {Host{Steps: []string{"[INFO]  Downloading", "[ERROR]  Download failed", "k3s-bootstrap: attempt 1 of"}}, verdict{"version exists", false}},
-		"failed":          {Host{Steps: []string{"k3s-bootstrap: FAILED"}}, verdict{"The bootstrap has failed", false}},
+		"no such version": {examined(facts{Steps: []string{"[INFO]  Downloading", "[ERROR]  Download failed", "k3s-bootstrap: attempt 1 of"}}), verdict{"version exists", false}},
+		"failed":          {examined(facts{Steps: []string{"k3s-bootstrap: FAILED"}}), verdict{"The bootstrap has failed", false}},
 		"no login":        {Host{LoginError: "Failed to connect"}, verdict{"cannot be examined: Failed to connect", false}},
 	} {
 		t.Run(name, func(t *testing.T) { check(t, Evidence{Stage: FirstServer, Hosts: []Host{tc.host}}, tc.want) })
@@ -100,10 +106,10 @@ func TestJudge_ReportsActivity(t *testing.T) {
 	t.Parallel()
 	pulling := pod("capi-system", "manager")
 	for want, e := range map[string]Evidence{
-		"Copied 2.5 MB so far":                       {Stage: Upload, Hosts: []Host{{Uploaded: 2_500_000}}},
-		"Downloading K3s: 31.0 MB so far":            {Stage: FirstServer, Hosts: []Host{{Steps: []string{"[INFO]  Downloading"}, Downloaded: 31e6}}},
-		"Waiting for K3s to become ready":            {Stage: FirstServer, Hosts: []Host{{Steps: []string{"[INFO]  Downloading", "k3s-bootstrap: waiting for k3s"}}}},
-		"Pulling or importing images: 1.0 MB so far": {Stage: Providers, Hosts: []Host{{Bootstrapped: true, Images: 1e6}}},
+		"Copied 2.5 MB so far":                       {Stage: Upload, Hosts: []Host{examined(facts{Uploaded: 2_500_000})}},
+		"Downloading K3s: 31.0 MB so far":            {Stage: FirstServer, Hosts: []Host{examined(facts{Steps: []string{"[INFO]  Downloading"}, Downloaded: 31e6})}},
+		"Waiting for K3s to become ready":            {Stage: FirstServer, Hosts: []Host{examined(facts{Steps: []string{"[INFO]  Downloading", "k3s-bootstrap: waiting for k3s"}})}},
+		"Pulling or importing images: 1.0 MB so far": {Stage: Providers, Hosts: []Host{examined(facts{Bootstrapped: true, Images: 1e6})}},
 		"Pulling the image r/i:1":                    {Stage: Providers, Pods: []corev1.Pod{pulling}, Events: events(pulling, `Pulling image "r/i:1"`)},
 	} {
 		if activities := Judge(e).Activities; assert.Len(t, activities, 1, want) {

@@ -1,14 +1,13 @@
-# These functions examine a host while the command makes no progress. They run after host.sh, and change nothing.
-# shellcheck disable=SC2154 # host.sh sets the variables.
+# These functions examine a host while the command makes no progress. They change nothing.
 
 # A part that fails must not hide the others.
 set +e
 export LC_ALL=C
 read_settings
 
-# report_lines KEY reports each line of its input. The last word of a long line is dropped, because a part of a secret is not redacted.
+# report_lines KEY is like report_each, but shortens a long line. Its last word is dropped, because a part of a secret is not redacted.
 report_lines() {
-	cut -c 1-2000 | awk -v key="$1" 'length($0) >= 2000 { sub(/[^ ]*$/, "...") } { print "k3s-up: " key " " $0 }'
+	cut -c 1-2000 | awk 'length($0) >= 2000 { sub(/[^ ]*$/, "...") } { print }' | report_each "$1"
 }
 
 # report_size KEY FILE... reports the bytes of the newest file.

@@ -1,8 +1,9 @@
-# The checks of "up" that look beyond one host. They follow host.sh and the provider's preflight.sh, and change nothing.
+# The checks of "up" that look beyond one host. They use preflight.sh, and change nothing.
 
 # describe_resources DATA-DIRECTORY reports the memory and the swap space in KiB, and whether the directory is on an SD card.
 describe_resources() {
-	sed -n 's/^MemTotal: *\([0-9]*\).*/k3s-up: memory \1/p; s/^SwapTotal: *\([0-9]*\).*/k3s-up: swap \1/p' /proc/meminfo
+	sed -n 's/^MemTotal: *\([0-9]*\).*/\1/p' /proc/meminfo | report_each memory
+	sed -n 's/^SwapTotal: *\([0-9]*\).*/\1/p' /proc/meminfo | report_each swap
 	# Only a container has this file at the root.
 	limit=$(cat /sys/fs/cgroup/memory.max 2>/dev/null) || limit=max
 	[ "$limit" = max ] || report memory $((limit / 1024))
@@ -14,12 +15,12 @@ describe_resources() {
 
 # describe_network ENDPOINT-HOST POD-RANGE
 describe_network() {
-	ip -o address show scope global | awk '{ print "k3s-up: address", $2, $4 }'
+	ip -o address show scope global | awk '{ print $2, $4 }' | report_each address
 	report default4 "$(ip -4 route show default 2>/dev/null | default_interface)"
 	report default6 "$(ip -6 route show default 2>/dev/null | default_interface)"
-	cat /etc/rancher/k3s/config.yaml.d/*.yaml 2>/dev/null |
-		sed -En 's/^(node-ip|flannel-iface): "?([-0-9A-Za-z_.:]+)([,"].*)?$/k3s-up: \1 \2/p'
-	# shellcheck disable=SC2154 # host.sh sets it.
+	for key in node-ip flannel-iface; do
+		cat /etc/rancher/k3s/config.yaml.d/*.yaml 2>/dev/null | sed -En "s/^$key: \"?([-0-9A-Za-z_.:]+)([,\"].*)?\$/\1/p" | report_each $key
+	done
 	[ ! -e "$state/virtual-ip" ] || report virtual-ip
 	resolve_endpoint "$1"
 	describe_firewall "$2"
@@ -69,7 +70,6 @@ describe_firewall() {
 
 # look_for_device ADDRESS
 look_for_device() {
-	# shellcheck disable=SC2034 # The function reads it.
 	endpoint=$1
 	! different_device_has_endpoint || report found
 }

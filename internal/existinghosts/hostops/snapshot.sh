@@ -1,0 +1,38 @@
+# These functions provide a snapshot for the user's computer to download.
+
+# snapshot_command PORT ARGUMENT... uses the long flags of the server's configuration, because K3s refuses two forms of one flag.
+snapshot_command() {
+	port=$1
+	shift
+	NO_PROXY='*' k3s etcd-snapshot "$@" --etcd-server="https://127.0.0.1:$port" --etcd-s3=false --etcd-snapshot-compress=false
+}
+
+# save_snapshot CLAIM PORT NAME saves a snapshot on the server's disk, and keeps only the newest of that name.
+save_snapshot() {
+	has_claim "$1" || {
+		echo "the host has a different claim"
+		return 1
+	}
+	read_settings
+	printed=$(snapshot_command "$2" save --name="$3" 2>&1) || true
+	name=$(printf '%s\n' "$printed" | sed -n 's/.*Snapshot \([^ ]*\) saved.*/\1/p')
+	[ -n "$name" ] || {
+		printf '%s\n' "$printed" | tail -n 1
+		return 1
+	}
+	snapshot_command "$2" prune --name="$3" --etcd-snapshot-retention=1 >/dev/null 2>&1 || true
+	path=$(snapshot_command "$2" list 2>/dev/null | sed -n "s|^$name  *file://\(.*/$name\) .*|\1|p")
+	[ -f "$path" ] || {
+		echo "K3s does not list the snapshot $name"
+		return 1
+	}
+	(umask 077 && mkdir -p "$own")
+	find "$own" -maxdepth 1 -name 'copy-*' -mmin +60 -exec rm -f {} +
+	ln -sf "$path" "$own/copy-$$"
+	report path "$own/copy-$$"
+	report token-hash "$(sed 's/^K10[0-9a-f]*::[^:]*://' "$data/server/token" | tr -d '\n' | sha256sum | cut -c 1-12)"
+}
+
+remove_file() {
+	rm -f "$1"
+}
