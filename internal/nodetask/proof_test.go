@@ -49,7 +49,6 @@ func TestRunner_RunsATaskOnAServerThatHasEitherKey(t *testing.T) {
 		assert.Equal(t, Status{State: Succeeded}, status)
 		assert.Equal(t, secret, h.Read("/test/copy"))
 		assert.NotContains(t, seen.stdout.String(), "c2VydmVy")
-		taskhost.Shellcheck(t, proveScript)
 	}
 }
 

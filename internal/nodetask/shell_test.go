@@ -8,12 +8,14 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"os/exec"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/capk3s/capk3s/test/programs"
 	"github.com/capk3s/capk3s/test/taskhost"
 	"github.com/capk3s/capk3s/test/tier"
 )
@@ -264,14 +266,17 @@ func TestShell_ReadsTheResultOfAnEarlierRelease(t *testing.T) {
 	}
 }
 
-func TestScriptsAndUnit_PassTheLinters(t *testing.T) {
+// Package test/scripts checks the scripts that have their own files.
+func TestInlineScriptsAndUnit_PassTheLinters(t *testing.T) {
 	t.Parallel()
+	programs.Skip(t, programs.Installed("shellcheck"))
 	h := taskhost.New(t)
 	run(t, h, copyTask("a"))
-	request, err := runRequest("", copyTask("a"))
-	require.NoError(t, err)
-	for _, script := range []string{loader, opener, request.script, h.Read(taskDir + "/run.sh"), h.Read(taskDir + "/script"), h.Read("/test/bin/systemctl")} {
-		taskhost.Shellcheck(t, script)
+	for _, script := range []string{loader, opener} {
+		cmd := exec.CommandContext(t.Context(), "shellcheck", "--shell=sh", "-")
+		cmd.Stdin = strings.NewReader(script)
+		out, err := cmd.CombinedOutput()
+		assert.NoError(t, err, "%s", out)
 	}
 	assert.Empty(t, h.Run("systemd-analyze", "verify", "--man=no", "/etc/systemd/system/capk3s-task.service"))
 }

@@ -70,7 +70,7 @@ type Host struct {
 // New returns a server on which K3s runs with the password "old".
 func New(t *testing.T) *Host {
 	t.Helper()
-	programs.Skip(t, programs.Installed("bwrap", "dash", "bash", "busybox", "shellcheck", "systemd-analyze"))
+	programs.Skip(t, programs.Installed("bwrap", "dash", "bash", "busybox", "systemd-analyze"))
 	h := &Host{t: t, root: t.TempDir(), create: func() *Host { return New(t) }}
 	for path, content := range map[string]string{
 		Config:                          "token: old\n",
@@ -248,14 +248,4 @@ func (h *Host) Files(dirs ...string) map[string]string {
 		}))
 	}
 	return files
-}
-
-// Shellcheck fails the test if shellcheck finds a problem in a POSIX shell script.
-func Shellcheck(t *testing.T, script string) {
-	t.Helper()
-	// SC2317 reports functions that a script includes but does not call.
-	cmd := exec.Command("shellcheck", "--shell=sh", "--exclude=SC2317", "-")
-	cmd.Stdin = strings.NewReader(script)
-	out, err := cmd.CombinedOutput()
-	require.NoError(t, err, "%s", out)
 }

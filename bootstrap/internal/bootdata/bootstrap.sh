@@ -2,6 +2,7 @@
 # Turns this machine into a K3s node: bootstrap.sh server|agent VERSION DATA-DIR
 # Variables that the user's commands export persist in this shell, so all names here
 # start with boot_.
+# shellcheck source=/dev/null # The sourced files exist only on the machine.
 boot_role=$1
 boot_version=$2
 boot_data=$3
@@ -64,6 +65,7 @@ boot_own() {
 # power failure has interrupted is repeated at the same place.
 boot_append() {
 	[ -e "$2" ] || return 0
+	# shellcheck disable=SC2015 # The failure of any step is an error.
 	[ -s "$2.size" ] || { mkdir -p "${1%/*}/" && touch "$1" && wc -c <"$1" >"$2.size" && sync; } &&
 		dd if="$2" of="$1" bs=1 seek="$(cat "$2.size")" 2>/dev/null && sync && rm "$2" || boot_fail "cannot append to $1"
 }
@@ -123,6 +125,7 @@ boot_download() {
 # The install script is downloaded completely before it runs, because an empty script would succeed without installing K3s.
 boot_fetch() {
 	[ -z "$boot_script" ] || return 0
+	# shellcheck disable=SC2015 # The failure of any step is an error.
 	boot_download >"$boot_dir/install.sh" && [ -s "$boot_dir/install.sh" ] || {
 		boot_say "cannot download the install script from $boot_script_url" >&2
 		return 1
@@ -231,6 +234,7 @@ boot_prepare() {
 
 	if [ -e /etc/sysctl.d/90-k3s-cis.conf ]; then
 		sysctl -p /etc/sysctl.d/90-k3s-cis.conf || boot_fail "cannot apply the kernel settings in /etc/sysctl.d/90-k3s-cis.conf"
+		# shellcheck disable=SC2174 # Only the logs need that mode.
 		[ "$boot_role" = agent ] || mkdir -p -m 700 "$boot_data/server/logs"
 	fi
 
@@ -334,23 +338,28 @@ rm -f "$boot_dir/restore.sh" "$boot_dir/unlock.sh" /etc/rancher/k3s/config.yaml.
 
 # The first server now switches to joining. Otherwise it would initialize a second cluster if its disk were empty.
 if [ -e "$boot_dir/90-join.yaml" ]; then
+	# shellcheck disable=SC2015 # The failure of any step is an error.
 	mkdir -p /etc/rancher/k3s/config.yaml.d && cp "$boot_dir/90-join.yaml" /etc/rancher/k3s/config.yaml.d/ ||
 		boot_fail "/etc/rancher/k3s/config.yaml.d/90-join.yaml could not be written"
 fi
 
 boot_commands postK3sCommands
 
+# shellcheck disable=SC2015 # The failure of any step is an error.
 mkdir -p "${boot_sentinel%/*}" && echo success >"$boot_sentinel" || boot_fail "$boot_sentinel could not be written"
 # Until the per-boot script is replaced and the marker "done" exists, a power failure must leave the files with which the bootstrap resumes.
 sync
 # The KubeVirt provider also checks the sentinel file after a reboot. A machine cloned from this one must not get the file.
 boot_instance=/var/lib/cloud/data/instance-id
 if [ -e "$boot_again" ]; then
+	# shellcheck disable=SC2016 # The per-boot script expands the command.
 	printf '#!/bin/sh\n[ "$(cat %s)" != "%s" ] || { mkdir -p %s && echo success >%s; }\n' \
 		"$boot_instance" "$(cat "$boot_instance")" "${boot_sentinel%/*}" "$boot_sentinel" >"$boot_again"
 fi
 : >"$boot_dir/done"
+# shellcheck disable=SC1010 # "done" is the name of a file.
 find "$boot_dir" -mindepth 1 -maxdepth 1 ! -name done -exec rm -rf {} +
 sync
+# shellcheck disable=SC1010 # "done" is a value.
 boot_state=done
 boot_say "this machine is a K3s $boot_role"

@@ -1,5 +1,6 @@
 # Replaces shared.sh, and runs the script in $boot_file as cluster-api-k3s did. Failures are ignored unless set -e is on.
 # Shell options and IFS are reset between preK3sCommands and postK3sCommands, because they would break bootstrap.sh.
+# shellcheck source=/dev/null # The user's commands exist only on the machine.
 case $boot_command in
 pre*)
 	. "$boot_file"

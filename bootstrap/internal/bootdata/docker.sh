@@ -15,6 +15,7 @@ systemctl enable --quiet k3s-bootstrap-started.service
 # during the bootstrap, and can reach 16 minutes. K3s is up before its kubelet has registered, so wait for the Node.
 kubeconfig=$5/agent/kubelet.kubeconfig
 [ -e "$kubeconfig" ] || exit 0
+# shellcheck source=/dev/null # The file exists only on the machine.
 [ ! -e "${0%/*}/environment" ] || . "${0%/*}/environment"
 PATH=${INSTALL_K3S_BIN_DIR:+$INSTALL_K3S_BIN_DIR:}$PATH:/usr/local/bin:/opt/bin
 for _ in $(seq 30); do

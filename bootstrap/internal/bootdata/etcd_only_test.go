@@ -54,5 +54,4 @@ func TestEtcdOnly_ReplacesOnlyAServerThatHasNeverWorked(t *testing.T) {
 			assert.Equal(t, tc.want, starts(t, shell, tc.events), "%s with %s", name, shell)
 		}
 	}
-	taskhost.Shellcheck(t, string(etcdOnlyScript))
 }

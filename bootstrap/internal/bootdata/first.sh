@@ -1,5 +1,4 @@
 # Ends the bootstrap of the first server if the cluster exists already. bootstrap.sh sources this file.
-# shellcheck disable=SC2154 # bootstrap.sh sets the variables.
 
 # Checks whether a server responds at the endpoint in 90-join.yaml. The check is repeated, because a load balancer may route
 # a request to this machine or to a dead server. The requests run at once, because each waits for seconds if no host has the virtual IP yet.

@@ -59,7 +59,6 @@ func TestRenew_RestartsK3sOnlyShortlyBeforeTheExpiry(t *testing.T) {
 			assert.Equal(t, tc.want, restarts(h, tc.prepare), "%s with %s", name, h.Shell)
 		}
 	}
-	taskhost.Shellcheck(t, string(renewSource))
 }
 
 // In the middle of the period, each host is due with a probability of one half.

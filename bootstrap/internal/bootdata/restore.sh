@@ -7,6 +7,7 @@ shift 3
 [ ! -e "$data/restored" ] || exit 0
 
 # Only INSTALL_K3S_BIN_DIR is read from the environment file. The K3s unit has the proxy settings, which may include a password.
+# shellcheck source=/dev/null # The file exists only on the machine.
 bin_dir=$([ ! -e "${0%/*}/environment" ] || . "${0%/*}/environment" && echo "$INSTALL_K3S_BIN_DIR")
 PATH=${bin_dir:+$bin_dir:}$PATH:/usr/local/bin:/opt/bin
 log=/run/k3s-restore.log
@@ -21,6 +22,7 @@ ping_server() {
 	if command -v curl >/dev/null; then
 		curl -sSfk --noproxy '*' --max-time 5 "$1/ping"
 	else
+		# shellcheck disable=SC1007 # The variable is empty for this command.
 		https_proxy= $(! command -v timeout >/dev/null || echo timeout 5) wget -t 1 -O - --no-check-certificate "$1/ping"
 	fi 2>&1
 }
@@ -62,6 +64,7 @@ restore() {
 	# K3s refuses a flag if the configuration has its other form.
 	no_log=--log=
 	! grep -Eqs "^[\"']?l[\"']? *:" /etc/rancher/k3s/config.yaml.d/*.y*ml || no_log=-l=
+	# shellcheck disable=SC2145 # The first argument is the path, and the others are further flags.
 	k3s server --server= $no_log --etcd-snapshot-dir= --cluster-reset --cluster-reset-restore-path="$@" 2>&1 | tee "$log"
 	grep -q 'cluster membership has been reset' "$log"
 }
@@ -69,6 +72,7 @@ restore() {
 # Some releases of K3s can't restore a compressed snapshot, which is a zip archive with one file.
 unpack() {
 	rm -rf "$unpacked"
+	# shellcheck disable=SC2174 # Only the unpacked snapshot needs that mode.
 	mkdir -p -m 700 "$unpacked"
 	if command -v unzip >/dev/null; then
 		unzip -q -j "$1" -d "$unpacked"
@@ -103,8 +107,10 @@ if grep -qsF "/minions/$node" "$data/server/db/etcd/member/snap/db"; then
 	pid=$! tries=150
 	until found=$(kube get --ignore-not-found) && [ -z "$found" ]; do
 		[ $((tries -= 1)) -gt 0 ] || { say "could not delete the previous Node $node" >&2; break; }
+		# shellcheck disable=SC2015 # The pause follows the failure of either request.
 		kube delete --wait=false && kube patch -p '{"metadata":{"finalizers":null}}' || sleep 2
 	done
+	# shellcheck disable=SC2015 # K3s may have exited already, and its status does not matter.
 	kill $pid && wait $pid || true
 	# With this flag, K3s resets the node password.
 	touch "$data/server/db/reset-flag"

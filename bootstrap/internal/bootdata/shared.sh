@@ -4,6 +4,7 @@ for boot_option in a e f u C; do
 	case $boot_options in *$boot_option*) set -$boot_option ;; esac
 done
 [ -z "${boot_ifs+set}" ] || IFS=$boot_ifs
+# shellcheck source=/dev/null # The user's commands exist only on the machine.
 . "$boot_file" || boot_fail "$boot_command ended with status $?"
 boot_options=$-
 set +aefuC

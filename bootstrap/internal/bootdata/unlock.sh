@@ -4,11 +4,13 @@
 agent=$1/agent
 certificate=$agent/client-kubelet.crt
 kubeconfig=$agent/kubelet.kubeconfig
+# shellcheck source=/dev/null # The file exists only on the machine.
 bin_dir=$([ ! -e "${0%/*}/environment" ] || . "${0%/*}/environment" && echo "$INSTALL_K3S_BIN_DIR")
 PATH=${bin_dir:+$bin_dir:}$PATH:/usr/local/bin:/opt/bin
 
 # Each attempt of K3s writes the CA first, and then replaces the certificate. A kubelet runs only with a certificate that is newer.
 is_renewing() {
+	# shellcheck disable=SC3013 # dash, bash and BusyBox have -nt.
 	[ -e "$certificate" ] && [ "$agent/server-ca.crt" -nt "$certificate" ]
 }
 

@@ -12,7 +12,6 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
-	"github.com/capk3s/capk3s/internal/existinghosts/hostscript"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/test/taskhost"
 )
@@ -210,15 +209,4 @@ func TestCleanup_RemovesOnlyAVirtualIP(t *testing.T) {
 		require.Empty(t, h.cleanUp(""))
 		assert.Equal(t, want, h.Read("/test/addresses"))
 	}
-}
-
-func TestScripts_PassShellcheck(t *testing.T) {
-	t.Parallel()
-	h := newHost(t)
-	require.Empty(t, h.provision(machine("a")))
-	for _, steps := range []string{remoteMachineSteps, sshMachineSteps} {
-		taskhost.Shellcheck(t, hostscript.Common+script(machine("a"), bootdata.Plan{Command: []string{"true"}}, steps))
-	}
-	taskhost.Shellcheck(t, h.Read(state+"/cleanup.sh"))
-	taskhost.Shellcheck(t, "# shellcheck disable=SC2034\n"+string(checkFile(&bootstrapv1.KThreesConfigSpec{}, sshMachine()).Content))
 }

@@ -15,6 +15,7 @@ ENDPOINT_INTERFACE=$(endpoint_interface)
 export ENDPOINT_INTERFACE
 
 # On the interface of the default route, a server with kube-vip gets its node-ip later, from the bootstrap script.
+# automaticAddress in package up predicts the address that this function chooses.
 write_host_settings() {
 	mkdir -p /etc/rancher/k3s/config.yaml.d
 	file=/etc/rancher/k3s/config.yaml.d/zz-host.yaml

@@ -5,16 +5,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/capk3s/capk3s/test/programs"
 	"github.com/capk3s/capk3s/test/taskhost"
 )
-
-func TestScripts_PassShellcheck(t *testing.T) {
-	programs.Skip(t, programs.Installed("shellcheck"))
-	taskhost.Shellcheck(t, Cleanup("id"))
-	taskhost.Shellcheck(t, SetAside("id"))
-	taskhost.Shellcheck(t, ReadMembership())
-}
 
 func TestParseReport_RefusesAnIncompleteReport(t *testing.T) {
 	const start = "Welcome!k3s-report: status 0\n"

@@ -18,7 +18,7 @@
 #   cleanup.sh     releases the host
 #   bootstrap.log  the output of the last attempt
 set -eu
-: "${machine:?}" "${data:?}" "${bin:?}" "${endpoint?}"
+machine=${machine:?} data=${data:?} bin=${bin:?} endpoint=${endpoint?}
 export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
 umask 022
 state=/var/lib/cluster-api-k3s

@@ -2,7 +2,6 @@
 drop_ins=/etc/systemd/system/k3s.service.d
 # The prefix sorts after override.conf, so these commands run after the other ExecStartPre commands have succeeded.
 selector_unit=$drop_ins/zz-10-token-selector.conf
-# shellcheck disable=SC2034 # Only some tasks use this path.
 backdating_unit=$drop_ins/zz-20-backdate-passwd.conf
 
 # hash_of ROLE prints the hash of a pair, which becomes part of file names.

@@ -280,14 +280,10 @@ func TestStage_RejectsInvalidPairs(t *testing.T) {
 	}
 }
 
-func TestScriptsAndDropIns_PassTheLinters(t *testing.T) {
+func TestDropIns_PassSystemdAnalyze(t *testing.T) {
 	t.Parallel()
 	s := newServer(t)
-	for _, task := range []nodetask.Task{Restart("", next), Finish("", next), Unstage("", previous, next), Stage("", previous, next)} {
-		s.run(task)
-		taskhost.Shellcheck(t, s.Read(taskDir+"/script"))
-	}
-	taskhost.Shellcheck(t, s.Read(stateDir+"/selector.sh"))
+	s.succeed(Stage("", previous, next))
 	assert.Empty(t, s.Run("systemd-analyze", "verify", "--man=no", "/etc/systemd/system/k3s.service"))
 }
 

@@ -128,17 +128,6 @@ func TestStage_FollowsSymbolicLinks(t *testing.T) {
 	assert.Equal(t, "shared.yaml", files[taskhost.Config])
 }
 
-func TestScripts_PassShellcheck(t *testing.T) {
-	t.Parallel()
-	h := newServer(t, "")
-	h.Write(taskhost.Hold, "")
-	for _, task := range []nodetask.Task{Stage(h.update), Switch(h.update), Finish("a")} {
-		h.Remove(taskhost.DataDir + "/capk3s")
-		h.run(task)
-		taskhost.Shellcheck(t, h.Read(taskhost.DataDir+"/capk3s/task/script"))
-	}
-}
-
 func TestStage_RefusesK3s135WithCgroupV1UnlessTheKubeletAllowsIt(t *testing.T) {
 	t.Parallel()
 	h := newHost(t, "server", taskhost.Release{Version: "v1.35.9+k3s1", Etcd: 6})

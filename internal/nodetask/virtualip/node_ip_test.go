@@ -106,5 +106,4 @@ func TestNodeIP_IsTheAddressThatK3sWouldChooseWithoutTheVirtualIP(t *testing.T) 
 			}
 		})
 	}
-	taskhost.Shellcheck(t, PinNodeIP)
 }

@@ -76,7 +76,6 @@ func TestFunction_KeepsTheAddressUntilASuccessorHasTheLease(t *testing.T) {
 			assert.Equal(t, tc.want, h.Read("/test/steps"), "%s with %s", name, h.Shell)
 		}
 	}
-	taskhost.Shellcheck(t, Function)
 }
 
 func TestConfigured_NeedsAManifestThatNoCommandRemoves(t *testing.T) {

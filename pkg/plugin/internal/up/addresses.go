@@ -112,6 +112,7 @@ func (n *node) mayAnchor(address netip.Addr) bool {
 }
 
 // automaticAddress returns the address that the bootstrap and K3s choose without settings. It is invalid if there is none.
+// It predicts the result of write_host_settings in sshmachine.sh, and must change with that function.
 func (n *node) automaticAddress(f family) netip.Addr {
 	toEndpoint, standard := n.network.endpointRoute(f), n.network.defaultInterface(f)
 	attached := n.network.interfaceOf(toEndpoint.Source)
