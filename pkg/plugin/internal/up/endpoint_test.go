@@ -78,9 +78,9 @@ func TestEndpointFacts_JudgeTheSpecAndTheNetworkTogether(t *testing.T) {
 			edits: append([]string{"- path: /var/lib/rancher/k3s/", "- path: /mnt/k3s/"}, dataDir...), want: "refusal: kube-vip would not start",
 		},
 		"everything moved":    {edits: append([]string{"/var/lib/rancher/k3s/", "/mnt/k3s/"}, dataDir...)},
-		"an edited Cluster":   {edits: []string{"host: ${CONTROL_PLANE_ENDPOINT_IP}", "host: 192.0.2.20"}, want: "refusal: the Cluster's endpoint is 192.0.2.20, but"},
-		"a forwarded address": {edits: []string{"host: ${CONTROL_PLANE_ENDPOINT_IP}", "host: 203.0.113.1"}, want: "warning: the Cluster's endpoint is 203.0.113.1, but"},
-		"a name of kube-vip":  {edits: []string{"host: ${CONTROL_PLANE_ENDPOINT_IP}", "host: api.example"}, resolved: "192.0.2.10"},
+		"an edited Cluster":   {edits: []string{`host: "${CONTROL_PLANE_ENDPOINT_IP}"`, "host: 192.0.2.20"}, want: "refusal: the Cluster's endpoint is 192.0.2.20, but"},
+		"a forwarded address": {edits: []string{`host: "${CONTROL_PLANE_ENDPOINT_IP}"`, "host: 203.0.113.1"}, want: "warning: the Cluster's endpoint is 203.0.113.1, but"},
+		"a name of kube-vip":  {edits: []string{`host: "${CONTROL_PLANE_ENDPOINT_IP}"`, "host: api.example"}, resolved: "192.0.2.10"},
 		"a new endpoint port": {edits: []string{"    port: 6443", "    port: 443"}, want: "refusal: the endpoint has the port 443, but K3s listens on 6443"},
 		"a new port of K3s": {
 			edits: []string{"    port: 6443", "    port: 443", serverConfig, serverConfig + "      httpsListenPort: 443\n"},
