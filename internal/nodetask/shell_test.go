@@ -8,12 +8,14 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"os/exec"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/capk3s/capk3s/test/programs"
 	"github.com/capk3s/capk3s/test/taskhost"
 	"github.com/capk3s/capk3s/test/tier"
 )
@@ -248,14 +250,33 @@ func TestShell_RejectsUnsafeNames(t *testing.T) {
 	assert.ErrorContains(t, err, "not a valid name for an input")
 }
 
-func TestScriptsAndUnit_PassTheLinters(t *testing.T) {
+// The run.sh of a task stays on the host while the operator is upgraded. These are the files that v0.9.0 writes.
+func TestShell_ReadsTheResultOfAnEarlierRelease(t *testing.T) {
 	t.Parallel()
 	h := taskhost.New(t)
+	h.Write(taskDir+"/id", "a")
+	for result, want := range map[string]Status{
+		"Succeeded\n": {State: Succeeded},
+		"Failed FellBack K3s did not start with the new tokens.\n": {Failed, "FellBack", "K3s did not start with the new tokens."},
+	} {
+		h.Write(taskDir+"/result", result)
+		status, err := Shell(h.Exec).Status(t.Context(), "", "a")
+		require.NoError(t, err)
+		assert.Equal(t, want, status)
+	}
+}
+
+// Package test/scripts checks the scripts that have their own files.
+func TestInlineScriptsAndUnit_PassTheLinters(t *testing.T) {
+	t.Parallel()
+	programs.Skip(t, programs.Installed("shellcheck"))
+	h := taskhost.New(t)
 	run(t, h, copyTask("a"))
-	request, err := runRequest("", copyTask("a"))
-	require.NoError(t, err)
-	for _, script := range []string{loader, opener, request.script, h.Read(taskDir + "/run.sh"), h.Read(taskDir + "/script"), h.Read("/test/bin/systemctl")} {
-		taskhost.Shellcheck(t, script)
+	for _, script := range []string{loader, opener} {
+		cmd := exec.CommandContext(t.Context(), "shellcheck", "--shell=sh", "-")
+		cmd.Stdin = strings.NewReader(script)
+		out, err := cmd.CombinedOutput()
+		assert.NoError(t, err, "%s", out)
 	}
 	assert.Empty(t, h.Run("systemd-analyze", "verify", "--man=no", "/etc/systemd/system/capk3s-task.service"))
 }
