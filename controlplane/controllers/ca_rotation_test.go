@@ -80,7 +80,7 @@ func TestDecide_RotatesTheCAsStepByStep(t *testing.T) {
 	s.workload.PreviousCAs, s.staleCAs = false, []string{s.Machines.Oldest().Name}
 	assert.Equal(t, s.staleCAs, decide(s).record.FormerCAs, "a server that the endpoint did not reach is replaced too")
 
-	s.staleCAs, s.unconfirmedCAs = nil, errors.New("Machine m4: the Node has no IP address")
+	s.staleCAs, s.unconfirmedCAs = nil, errors.New("probing Machine m4: the Node has no IP address")
 	s.memory.unconfirmedSince = s.now
 	assert.Nil(t, decide(s).record, "the rotation is incomplete while a server is unchecked")
 	assert.Contains(t, s.credentialsReport().CertificatesCondition().Message, "Machine m4: the Node has no IP address")

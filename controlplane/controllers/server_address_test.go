@@ -42,7 +42,7 @@ func TestSupervisorAddress_SelectsAnAddressThatBelongsToTheServer(t *testing.T) 
 func TestReadServerCAs_ReportsAServerThatCannotBeProbed(t *testing.T) {
 	s := testScope(3)
 	s.readServerCAs(t.Context(), "fingerprint")
-	assert.EqualError(t, s.unconfirmedCAs, "Machine m0: the Node has no IP address")
+	assert.EqualError(t, s.unconfirmedCAs, "probing Machine m0: the Node has no IP address")
 	assert.True(t, s.awaitsCAConfirmation())
 
 	s.now = s.now.Add(confirmationTimeout)
@@ -50,7 +50,7 @@ func TestReadServerCAs_ReportsAServerThatCannotBeProbed(t *testing.T) {
 	assert.False(t, s.awaitsCAConfirmation(), "a tunnel that never works must not block the rotation forever")
 	recorder := events.NewFakeRecorder(1)
 	(&Reconciler{Recorder: recorder}).reportEndOfCARotation(s)
-	assert.Contains(t, <-recorder.Events, "Machine m0: the Node has no IP address")
+	assert.Contains(t, <-recorder.Events, "probing Machine m0: the Node has no IP address")
 	assert.Zero(t, s.memory.unconfirmedSince, "the next rotation waits again")
 }
 

@@ -154,7 +154,7 @@ func (s *scope) readServerCAs(ctx context.Context, serverCA string) {
 		case isStale && anyCurrent:
 			s.staleCAs = append(s.staleCAs, server.Name)
 		case !isStale && server.Err != nil && !server.Leaving && s.unconfirmedCAs == nil:
-			s.unconfirmedCAs = fmt.Errorf("Machine %s: %w", server.Name, server.Err)
+			s.unconfirmedCAs = fmt.Errorf("probing Machine %s: %w", server.Name, server.Err)
 		}
 	}
 	if s.unconfirmedCAs == nil || s.memory.unconfirmedSince.IsZero() {
@@ -176,7 +176,7 @@ func (r *Reconciler) reportEndOfCARotation(s *scope) {
 	r.reportUnchecked(s, "each server uses the new CAs")
 	if s.unconfirmedCAs != nil {
 		r.event(s, corev1.EventTypeWarning, "ServersNotChecked", "Probe",
-			"Could not check that each server uses the new CAs. %v. If that server has the previous CAs, restart its K3s", s.unconfirmedCAs)
+			"Could not check that each server uses the new CAs: %v. If that server has the previous CAs, restart its K3s", s.unconfirmedCAs)
 	}
 }
 

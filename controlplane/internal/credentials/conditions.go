@@ -128,7 +128,7 @@ func (r *Report) rotationProgress() string {
 	case len(r.Record.FormerCAs) > 0 && r.ServesPreviousCAs:
 		return "A server behind the endpoint still uses the previous CAs. Restart K3s on that server to load the new ones"
 	case len(r.Record.FormerCAs) > 0 && r.UnconfirmedCAs != nil:
-		return "Waiting for each server to confirm that it uses the new CAs. " + r.UnconfirmedCAs.Error()
+		return "Waiting for each server to confirm that it uses the new CAs: " + r.UnconfirmedCAs.Error()
 	case len(r.Record.FormerCAs) > 0:
 		return "Waiting for a reachable server to confirm that it uses the new CAs"
 	}
