@@ -49,6 +49,9 @@ const busyboxUtilities = "base64 cat chmod chown cp cut du find grep head ln ls 
 // timeout ends a script that waits forever.
 const timeout = 2 * time.Minute
 
+// timeoutWithCuts applies during LostWrites, which pauses the script for hundreds of copies of its disk.
+const timeoutWithCuts = 15 * time.Minute
+
 //go:embed systemctl.sh
 var systemctl string
 
@@ -134,7 +137,11 @@ func (h *Host) Exec(ctx context.Context, command []string, stdin io.Reader, stdo
 		}
 		args = append(args, mounts...)
 	}
-	ctx, cancel := context.WithTimeout(ctx, timeout)
+	limit := timeout
+	if h.disk != nil {
+		limit = timeoutWithCuts
+	}
+	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, args[0], slices.Concat(args[1:], h.Mounts, []string{"--chdir", "/", "--"}, command)...)
 	cmd.Env = []string{"PATH=/usr/local/sbin:/usr/local/bin:/usr/bin:/bin"}
