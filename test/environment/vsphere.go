@@ -127,7 +127,7 @@ func (v *VCenter) RunGuests(ctx context.Context) error {
 	for range time.Tick(2 * time.Second) {
 		poweredOn, err := v.VirtualMachines(ctx, "*", "-runtime.powerState", "poweredOn")
 		if ctx.Err() != nil {
-			poweredOn = nil
+			poweredOn, err = nil, nil
 		} else if err != nil {
 			// The search fails if a virtual machine is deleted meanwhile.
 			continue
