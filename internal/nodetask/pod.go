@@ -94,8 +94,11 @@ func hasEnded(pod *corev1.Pod) bool {
 // isUsedUp reports whether a Pod must be replaced although nothing is wrong with the host. The age matters if the kubelet is down,
 // because only the kubelet enforces the deadline.
 func isUsedUp(pod *corev1.Pod, image string, now time.Time) bool {
-	return !pod.DeletionTimestamp.IsZero() || isConnected(pod) && hasEnded(pod) || pod.Annotations[imageAnnotation] != image ||
-		now.Sub(pod.CreationTimestamp.Time) > podLifetime
+	isDeleting := !pod.DeletionTimestamp.IsZero()
+	endedAfterUse := isConnected(pod) && hasEnded(pod)
+	hasDifferentImage := pod.Annotations[imageAnnotation] != image
+	isExpired := now.Sub(pod.CreationTimestamp.Time) > podLifetime
+	return isDeleting || endedAfterUse || hasDifferentImage || isExpired
 }
 
 // startError returns why a Pod cannot start. It returns nil if the Pod is running or may still start.

@@ -41,7 +41,11 @@ func (c *checker) checkShortKey(file *dropIn, setting dropInSetting) {
 	hasLong := func(other dropIn) bool {
 		return slices.ContainsFunc(other.settings, func(s dropInSetting) bool { return s.name == key.Name && !s.short })
 	}
-	if setting.short && (key.Name == "token" || key.OperatorOwned() && c.config[key.Name] != nil || slices.ContainsFunc(c.files, hasLong)) {
+	if !setting.short {
+		return
+	}
+	setByOperator := key.OperatorOwned() && c.config[key.Name] != nil
+	if key.Name == "token" || setByOperator || slices.ContainsFunc(c.files, hasLong) {
 		c.fail("%s has the key %s, and %s is also set. K3s does not start with both forms of a setting. Write %[3]s", file.field(), key.Short, key.Name)
 	}
 }

@@ -15,7 +15,8 @@ func (m Machine) uninstallFiles() []File {
 	files := slices.DeleteFunc(addons.Manifests(m.Disabled), func(name string) bool {
 		return slices.ContainsFunc(m.Files, func(file File) bool { return path.Base(file.Path) == path.Base(name) })
 	})
-	if len(files) == 0 || m.Role != JoiningServer && m.Role != RestoredServer {
+	hasPreviousServers := m.Role == JoiningServer || m.Role == RestoredServer
+	if len(files) == 0 || !hasPreviousServers {
 		return nil
 	}
 	command := "(umask 077; for f in " + strings.Join(files, " ") + "; do f=" + path.Join(m.Config.DataDir(), addons.ManifestDir) +

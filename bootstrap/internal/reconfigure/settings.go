@@ -34,7 +34,8 @@ func CanApply(from, to k3s.Config, name string) bool {
 	removed, added := changedValues(from, to, name)
 	return IsRestartable(name) && !slices.ContainsFunc(slices.Concat(removed, added), func(value string) bool {
 		flag, _, _ := strings.Cut(strings.TrimLeft(value, "-"), "=")
-		return !cloudconfig.IsLiteral(value) || name == "kubelet-arg" && slices.Contains(identityFlags, strings.ReplaceAll(flag, "_", "-"))
+		identifiesNode := name == "kubelet-arg" && slices.Contains(identityFlags, strings.ReplaceAll(flag, "_", "-"))
+		return identifiesNode || !cloudconfig.IsLiteral(value)
 	})
 }
 

@@ -74,11 +74,12 @@ func checkHostedRestore(ctx context.Context, m *target.Management, hosted target
 		return client.IgnoreNotFound(err)
 	}
 	current, err := existing.ControlPlane.Record()
+	isSameInitialization := current != nil && current.Served && current.ClusterUID == record.ClusterUID
 	switch {
 	case err != nil:
 	case existing.Fields().Meta.Annotations[controlplanev1.AllowInitAnnotation] == "true":
 		err = errInitAllowed
-	case current != nil && (!current.Served || current.ClusterUID != record.ClusterUID):
+	case current != nil && !isSameInitialization:
 		err = errors.New("it records a different initialization than the backup: if the cluster was initialized again on purpose, restore a newer backup")
 	default:
 		return nil

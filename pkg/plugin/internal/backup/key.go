@@ -71,7 +71,9 @@ func (k *backupKey) load(stdin io.Reader, restoring bool) error {
 		return fmt.Errorf("reading the passphrase (--passphrase-file): %w", err)
 	}
 	// Reject a whitespace-only passphrase when creating a backup. Accept it when restoring, because earlier releases allowed it.
-	if len(backupfile.Passphrases(k.passphraseSource)) == 0 || !restoring && backupfile.Passphrase(k.passphraseSource) == "" {
+	isEmpty := len(backupfile.Passphrases(k.passphraseSource)) == 0
+	isBlankForNewBackup := !restoring && backupfile.Passphrase(k.passphraseSource) == ""
+	if isEmpty || isBlankForNewBackup {
 		return fmt.Errorf("there is no passphrase in %s", input.DisplayName(k.passphraseFile))
 	}
 	return nil

@@ -250,7 +250,9 @@ func findUnavailable(ctx context.Context, a target.Access, selector string, allN
 		record, err := initialization.RecordOf(&controlPlanes[at])
 		// Skip control planes that were never initialized. record.Served is true after initialization, but the operator resets it
 		// while it restores a snapshot. A recorded restore (record.Restore) therefore also counts as initialized.
-		if err != nil || record != nil && (record.Served || record.Restore != nil) {
+		isUnreadable := err != nil
+		wasInitialized := record != nil && (record.Served || record.Restore != nil)
+		if isUnreadable || wasInitialized {
 			found = append(found, &target.Scope{Client: m, Cluster: cluster, ControlPlane: target.WithMachines{Object: &controlPlanes[at]}})
 		}
 	}

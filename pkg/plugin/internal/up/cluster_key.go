@@ -284,9 +284,13 @@ func (r *run) finishKeyReplacement(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		stored, isComplete := named(b.secrets, b.keySecretName()), true
+		stored := named(b.secrets, b.keySecretName())
+		isComplete := true
 		for name, secret := range secrets {
-			isComplete = isComplete && (hasSameKey(secret, stored) || secret.Name != hostSecretName(live.host(name)))
+			isManagedByUp := secret.Name == hostSecretName(live.host(name))
+			if isManagedByUp && !hasSameKey(secret, stored) {
+				isComplete = false
+			}
 		}
 		if isComplete {
 			if err := mergePatch(ctx, r.client, stored.DeepCopy(), `{"metadata":{"annotations":{%q:null}}}`, replacingAnnotation); err != nil {

@@ -74,7 +74,9 @@ func (r *run) revokeStaleKeys(ctx context.Context) error {
 	r.authorizations.addHostsOf(r.written)
 	// A backup from cron has only the cluster's key, and must not repeat a refused login every night.
 	due := slices.DeleteFunc(r.written.staleKeys(r.authorizations), func(stale revocation) bool {
-		return r.authorizations.hasState(stale.spec(), gone) || (r.authorizations.hasState(stale.spec(), revoked) && !r.namesHosts())
+		isGone := r.authorizations.hasState(stale.spec(), gone)
+		wouldBeRefused := r.authorizations.hasState(stale.spec(), revoked) && !r.namesHosts()
+		return isGone || wouldBeRefused
 	})
 	if err := r.authorizations.save(); err != nil {
 		return err

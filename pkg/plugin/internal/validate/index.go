@@ -182,7 +182,8 @@ func (x *index) clusterUse(cluster *manifest.Object) (u use) {
 	u.cluster.Name, u.controlPlane = cluster.Name, x.find(cluster, spec.ControlPlaneRef)
 	u.cluster.Spec.ClusterNetwork, u.cluster.Spec.ControlPlaneEndpoint = spec.ClusterNetwork, spec.ControlPlaneEndpoint
 	if infrastructure := x.find(cluster, spec.InfrastructureRef); infrastructure != nil && spec.ControlPlaneEndpoint.Host == "" {
-		// Cluster API copies the endpoint from there. The provider's other fields may have any type.
+		// Cluster API copies the endpoint from the infrastructure cluster. Ignore decoding errors, because the provider defines the
+		// types of that object's other fields.
 		core, _ := decodeCore(infrastructure)
 		u.cluster.Spec.ControlPlaneEndpoint = core.Spec.ControlPlaneEndpoint
 	}
