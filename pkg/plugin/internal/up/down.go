@@ -98,8 +98,10 @@ func (t *teardown) downWithin(ctx context.Context, confirm func(context.Context)
 }
 
 func (t *teardown) down(ctx context.Context, confirm func() error) (*removal, error) {
-	if err := t.lockFiles(); err != nil {
-		return nil, err
+	if !t.dryRun {
+		if err := t.lockFiles(); err != nil {
+			return nil, err
+		}
 	}
 	if err := t.load(ctx); err != nil {
 		return nil, err

@@ -191,3 +191,15 @@ func TestDown_ChangesNothingInADryRunOrAfterItsTimeout(t *testing.T) {
 	assert.Equal(t, hosts, s.hostFiles())
 	assert.Equal(t, files, s.files())
 }
+
+// "up --dry-run" takes no lock either, so both work in a directory that the user can only read.
+func TestDown_CreatesNoLockFileInADryRun(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 1)
+	s.interrupt("-f ./lab.yaml --servers pi1", "Started the first server")
+	require.NoError(t, os.Remove(s.path(".lab.lock")))
+
+	output, err := s.execute((&teardown{session: session{systems: s.systems()}}).command, "--dry-run", "", "")
+	require.NoError(t, err, output)
+	assert.NoFileExists(t, s.path(".lab.lock"))
+}
