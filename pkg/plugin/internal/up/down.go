@@ -56,9 +56,6 @@ The exit code is 1 unless each host was verified to be clean, and after --timeou
 				return err
 			}
 			defer t.end()
-			if t.dryRun {
-				return t.preview(cmd.Context())
-			}
 			removed, err := t.downWithin(cmd.Context(), func(ctx context.Context) error { return cli.Confirm(ctx, cmd) })
 			if err := c.Report(removed, err); err != nil || removed.isComplete() {
 				return err
@@ -72,17 +69,6 @@ The exit code is 1 unless each host was verified to be clean, and after --timeou
 	t.addFlags(cmd)
 	t.addCompletions(cmd)
 	return cmd
-}
-
-// preview runs the command up to its confirmation prompt, which precedes the first change.
-func (t *teardown) preview(ctx context.Context) error {
-	errPreviewed := errors.New("the dry run has ended")
-	t.yes = false // The flag would skip the prompt.
-	if _, err := t.downWithin(ctx, func(context.Context) error { return errPreviewed }); !errors.Is(err, errPreviewed) {
-		return err
-	}
-	_, err := fmt.Fprintln(t.progress, output.DryRunNote)
-	return err
 }
 
 func (t *teardown) downWithin(ctx context.Context, confirm func(context.Context) error) (removed *removal, _ error) {
@@ -113,6 +99,13 @@ func (t *teardown) down(ctx context.Context, confirm func() error) (*removal, er
 	}
 	erased := slices.DeleteFunc(slices.Clone(reachable), func(h *host) bool { return !t.isOwn(h) })
 	t.printPlan(reachable, erased)
+	if t.dryRun {
+		result.DryRun = true
+		for _, h := range erased {
+			result.Erased = append(result.Erased, h.name)
+		}
+		return result, nil
+	}
 	if !t.yes {
 		if err := confirm(); err != nil {
 			return nil, err

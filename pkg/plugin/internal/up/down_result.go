@@ -6,6 +6,8 @@ import (
 	"io"
 	"slices"
 	"strings"
+
+	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
 )
 
 // removal is the output of "down".
@@ -18,6 +20,9 @@ type removal struct {
 
 	// RespondingEndpoint is set if a server of the cluster still responds, although all known hosts are clean.
 	RespondingEndpoint string `json:"respondingEndpoint,omitempty"`
+
+	// DryRun is true if nothing was changed. Erased then lists the hosts that would be erased, and Remaining those that would be skipped.
+	DryRun bool `json:"dryRun,omitempty"`
 
 	// keepFiles says why the backups may still be needed, or is empty. giveUp is the advice for a host that will not return.
 	keepFiles, giveUp string
@@ -49,6 +54,8 @@ func (r *removal) keep(all []*host, progress *progress, do func(*host) error) (s
 func (r *removal) Text(to io.Writer) error {
 	w := bufio.NewWriter(to)
 	switch {
+	case r.DryRun:
+		fmt.Fprintln(w, output.DryRunNote)
 	case len(r.Remaining) > 0:
 		fmt.Fprintf(w, "Cluster %s is not completely removed. These hosts may still have its data or its SSH key: %s.\n", r.Cluster, strings.Join(r.Remaining, ", "))
 		if r.keepFiles == "" {

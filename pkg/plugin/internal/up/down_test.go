@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
@@ -202,4 +203,20 @@ func TestDown_CreatesNoLockFileInADryRun(t *testing.T) {
 	output, err := s.execute((&teardown{session: session{systems: s.systems()}}).command, "--dry-run", "", "")
 	require.NoError(t, err, output)
 	assert.NoFileExists(t, s.path(".lab.lock"))
+}
+
+func TestDown_PrintsJSONAndFailsInADryRunIfAHostIsUnreachable(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 2)
+	s.interrupt("-f ./lab.yaml --servers pi1 --workers pi2", "Started the first server")
+	s.disconnect(2)
+	var printed strings.Builder
+	command := func(c *cli.Env) *cobra.Command {
+		c.Out, c.Output = &printed, cli.JSON
+		return (&teardown{session: session{systems: s.systems()}}).command(c)
+	}
+
+	output, err := s.execute(command, "--dry-run", "", "")
+	assert.JSONEq(t, `{"cluster": "lab", "erased": ["pi1"], "remaining": ["pi2"], "dryRun": true}`, printed.String())
+	require.ErrorIs(t, err, cli.ErrNegativeResult, output)
 }
