@@ -42,7 +42,7 @@ refuses if an in-place rollout has stopped, if a new server would get no host, a
 On a terminal, the command prompts for confirmation. It does not prompt if its input or output is redirected.
 
 With --wait, the command then follows the rollout as "rollout status" does, and has the same exit codes. It prints the
-progress to standard error.`,
+progress to standard error, and retries failed requests until --timeout.`,
 		func(ctx context.Context, s *target.Scope) error {
 			if !yes && !c.DryRun() && cli.IsInteractive(cmd) {
 				if err := confirmRotation(ctx, cmd, s, c.Now()); err != nil {

@@ -43,6 +43,9 @@ type Operation struct {
 	// Interrupted is the error message if the user interrupts the command. If it is empty, the error is not replaced.
 	Interrupted string
 
+	// EndsWithCommand is true if the command performs the operation itself. Otherwise the operator continues it after a timeout.
+	EndsWithCommand bool
+
 	// DelayFirstPoll is for an operation that was just read or requested.
 	DelayFirstPoll bool
 
@@ -79,7 +82,7 @@ func (f *Follower) Run(ctx context.Context, op Operation, perform func(context.C
 	case err == nil || limited.Err() == nil:
 		return err
 	case ctx.Err() == nil:
-		timeout := &TimeoutError{Timeout: f.Timeout, Awaited: op.Name}
+		timeout := &TimeoutError{Timeout: f.Timeout, Awaited: op.Name, Stopped: op.EndsWithCommand}
 		if op.State != nil {
 			timeout.State = op.State()
 		}
@@ -143,8 +146,14 @@ type TimeoutError struct {
 
 	// Awaited names the operation, and State describes its last known progress.
 	Awaited, State string
+
+	// Stopped is true if the operation does not continue without the command.
+	Stopped bool
 }
 
 func (e *TimeoutError) Error() string {
+	if e.Stopped {
+		return fmt.Sprintf("timed out after %s, so the %s has stopped.\n%s", e.Timeout, e.Awaited, e.State)
+	}
 	return fmt.Sprintf("timed out after %s waiting for the %s, which was not cancelled.\n%s", e.Timeout, e.Awaited, e.State)
 }

@@ -51,7 +51,7 @@ objects, and nothing is changed if a named object does not exist. With -o json, 
   ROLLOUT status kthreescontrolplane/my-cluster-control-plane`
 
 	waitHelp = `With --wait, the command then follows the rollout as "rollout status" does, and has the same exit codes. It prints the
-progress to standard error.`
+progress to standard error, and retries failed requests until --timeout.`
 )
 
 // Command returns the parent of the restart, status, pause and resume commands. It is used both as "clusterctl k3s rollout"

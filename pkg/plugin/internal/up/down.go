@@ -56,7 +56,7 @@ The exit code is 1 unless each host was verified to be clean, and after --timeou
 				return err
 			}
 			defer t.end()
-			removed, err := t.downWithin(cmd.Context(), func(ctx context.Context) error { return cli.Confirm(ctx, cmd) })
+			removed, err := t.down(cmd.Context(), func() error { return cli.Confirm(cmd.Context(), cmd) })
 			if err := c.Report(removed, err); err != nil || removed.isComplete() {
 				return err
 			}
@@ -69,18 +69,6 @@ The exit code is 1 unless each host was verified to be clean, and after --timeou
 	t.addFlags(cmd)
 	t.addCompletions(cmd)
 	return cmd
-}
-
-func (t *teardown) downWithin(ctx context.Context, confirm func(context.Context) error) (removed *removal, _ error) {
-	follower := cli.Follower{Timeout: t.timeout}
-	operation := cli.Operation{Name: "removal of cluster " + t.name, State: func() string {
-		return strings.TrimSpace(t.progress.latest() + "\nTo continue, run the same command in this directory")
-	}}
-	err := follower.Run(ctx, operation, func(ctx context.Context) (err error) {
-		removed, err = t.down(ctx, func() error { return confirm(ctx) })
-		return err
-	})
-	return removed, err
 }
 
 func (t *teardown) down(ctx context.Context, confirm func() error) (*removal, error) {
@@ -111,9 +99,30 @@ func (t *teardown) down(ctx context.Context, confirm func() error) (*removal, er
 			return nil, err
 		}
 	}
-	if err := t.stop(ctx, reachable, erased); err != nil {
-		return nil, fmt.Errorf("nothing was erased: %w", err)
+	// The timeout starts here, so that a slow answer to the prompt cannot end the command with K3s stopped and nothing erased.
+	// A connection ends only with the context of its login, so each host must log in again.
+	if t.timeout > 0 {
+		for _, h := range reachable {
+			h.disconnect()
+		}
 	}
+	follower := cli.Follower{Timeout: t.timeout}
+	operation := cli.Operation{Name: "removal of cluster " + t.name, EndsWithCommand: true, State: func() string {
+		return strings.TrimSpace(t.progress.latest() + "\nTo continue, run the same command in this directory")
+	}}
+	var removed *removal
+	err := follower.Run(ctx, operation, func(ctx context.Context) error {
+		if err := t.stop(ctx, reachable, erased); err != nil {
+			return fmt.Errorf("nothing was erased: %w", err)
+		}
+		removed = result
+		return t.remove(ctx, reachable, erased, result)
+	})
+	return removed, err
+}
+
+// remove cleans and verifies the reachable hosts, whose K3s is stopped, and records the outcome in result.
+func (t *teardown) remove(ctx context.Context, reachable, erased []*host, result *removal) error {
 	clean := result.keep(reachable, t.progress, func(h *host) error { return t.clean(ctx, h, slices.Contains(erased, h)) })
 	for _, h := range clean {
 		t.authorizations.setState(h.spec, cleaned)
@@ -125,13 +134,13 @@ func (t *teardown) down(ctx context.Context, confirm func() error) (*removal, er
 		t.authorizations.own = nil
 	}
 	if err := errors.Join(t.authorizations.save(), ctx.Err()); err != nil {
-		return result, err
+		return err
 	}
 	t.verify(ctx, clean, result)
 	if result.isComplete() && result.keepFiles == "" && ctx.Err() == nil {
-		return result, t.recordRemoval()
+		return t.recordRemoval()
 	}
-	return result, ctx.Err()
+	return ctx.Err()
 }
 
 // inspectHosts returns the reachable hosts. It drops an unreachable one that an earlier command has cleaned, or the user has given up.

@@ -188,7 +188,7 @@ func TestDown_ChangesNothingInADryRunOrAfterItsTimeout(t *testing.T) {
 
 	_, err = down("--yes --timeout 1ns")
 	require.ErrorAs(t, err, new(*cli.TimeoutError))
-	assert.ErrorContains(t, err, "waiting for the removal of cluster lab")
+	assert.ErrorContains(t, err, "the removal of cluster lab has stopped")
 	assert.Equal(t, hosts, s.hostFiles())
 	assert.Equal(t, files, s.files())
 }
@@ -219,4 +219,13 @@ func TestDown_PrintsJSONAndFailsInADryRunIfAHostIsUnreachable(t *testing.T) {
 	output, err := s.execute(command, "--dry-run", "", "")
 	assert.JSONEq(t, `{"cluster": "lab", "erased": ["pi1"], "remaining": ["pi2"], "dryRun": true}`, printed.String())
 	require.ErrorIs(t, err, cli.ErrNegativeResult, output)
+}
+
+func TestDown_StartsItsTimeoutAfterThePrompt(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 1)
+	s.interrupt("-f ./lab.yaml --servers pi1", "Started the first server")
+
+	output, err := s.execute((&teardown{session: session{systems: s.systems()}}).command, "--timeout 1ns", "n\n", "")
+	assert.ErrorContains(t, err, "you did not confirm", output)
 }
