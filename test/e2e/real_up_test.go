@@ -89,13 +89,16 @@ func (c *upCluster) writeManifest(up, serverConfig, more string) {
 		saveAs("kustomization.yaml", "resources: [printed.yaml]\npatches:\n"+patches) + saveAs("more.yaml", "---\n"+more) + "kubectl kustomize | cat - more.yaml >lab.yaml")
 }
 
+// killLastJob kills the shell's last background job with its process group, and waits until the system has released its locks.
+const killLastJob = "kill -s KILL -- -$! || true; wait $! || true"
+
 // interrupt kills a command as soon as it has printed a step, once for each step.
 func (c *upCluster) interrupt(up string, steps ...string) {
 	c.t.Helper()
 	for _, step := range steps {
 		c.run(fmt.Sprintf(`: >up.log; setsid %s >up.log 2>&1 &
 until grep -q %q up.log; do kill -0 $! || { cat up.log; exit 1; }; sleep 0.05; done
-kill -s KILL -- -$! || true; cat up.log`, up, step))
+%s; cat up.log`, up, step, killLastJob))
 	}
 }
 
@@ -189,7 +192,7 @@ func (s *dockerSuite) testUpOnOneHost(t *testing.T) {
 		c.interrupt(up+" -f lab.yaml", "Checked", "Wrote the cluster", "Copying", "Installing K3s", "Started the first server", "Installing cert-manager")
 		c.run(`setsid ` + up + ` >up.log 2>&1 &
 until kubectl --kubeconfig lab.kubeconfig get namespace capi-k3s-bootstrap-system >/dev/null 2>&1; do kill -0 $! || { cat up.log; exit 1; }; sleep 0.2; done
-kill -s KILL -- -$!`)
+` + killLastJob)
 		c.interrupt(up, "Waiting for the providers", "Handing the cluster over", "Waiting for all hosts")
 		assert.Contains(c.t, c.run(up), "Snapshots stay on the servers")
 		assert.Equal(c.t, "3\n", c.run("ls lab-*.age | wc -l"))
