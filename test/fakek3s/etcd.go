@@ -6,10 +6,7 @@ import (
 	"crypto/x509"
 	"crypto/x509/pkix"
 	"fmt"
-	"io"
 	"net"
-	"net/http"
-	"slices"
 
 	"go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
@@ -35,51 +32,19 @@ func (c *Cluster) SetDatabaseSize(bytes int64) {
 	c.databaseSize = bytes
 }
 
-// serveTunnel follows pkg/daemons/control/tunnel.go, but only etcd is behind the tunnel.
-func (c *Cluster) serveTunnel(w http.ResponseWriter, r *http.Request, _ *server) {
-	host, port, _ := net.SplitHostPort(r.Host)
-	if port != etcdClientPort && port != etcdPeerPort {
-		sendNotImplemented(w)
-		return
-	}
-	i := slices.IndexFunc(c.servers, func(s *server) bool { return Address(s.name) == host && c.isMember(s) })
-	if i < 0 {
-		sendError(w, r, http.StatusBadGateway, "dial tcp "+r.Host+": connect: connection refused")
-		return
-	}
-	target := c.servers[i]
+// serveEtcd serves a member's client port on a connection, in the background.
+func (c *Cluster) serveEtcd(conn net.Conn, target *server) {
 	config, err := target.etcdTLS()
 	if err != nil {
-		sendError(w, r, http.StatusInternalServerError, err.Error())
-		return
-	}
-	w.WriteHeader(http.StatusOK)
-	conn, buffer, err := http.NewResponseController(w).Hijack()
-	if err != nil {
-		return
-	}
-	if port == etcdPeerPort {
-		go func() {
-			defer conn.Close()
-			_, _ = io.Copy(io.Discard, conn)
-		}()
+		_ = conn.Close()
 		return
 	}
 	etcd, api := grpc.NewServer(grpc.Creds(credentials.NewTLS(config))), &etcdAPI{cluster: c, server: target}
 	etcdserverpb.RegisterMaintenanceServer(etcd, api)
 	etcdserverpb.RegisterClusterServer(etcd, api)
 	etcdserverpb.RegisterKVServer(etcd, api)
-	_ = etcd.Serve(&oneConnection{conn: bufferedConn{conn, buffer}}) // It returns at once, and serves the connection in the background.
+	_ = etcd.Serve(&oneConnection{conn: conn})
 }
-
-// bufferedConn reads through the HTTP server's buffer, as K3s does. That buffer may already have the client's first byte.
-type bufferedConn struct {
-	net.Conn
-	buffer io.Reader
-}
-
-// Read implements [io.Reader].
-func (c bufferedConn) Read(p []byte) (int, error) { return c.buffer.Read(p) }
 
 // newEtcdTLS follows genETCDCerts in pkg/daemons/control/deps.
 func (s *server) newEtcdTLS() (*tls.Config, error) {
@@ -156,24 +121,3 @@ func (a *etcdAPI) Range(_ context.Context, request *etcdserverpb.RangeRequest) (
 	}
 	return response, nil
 }
-
-// oneConnection is a listener that accepts a single connection.
-type oneConnection struct {
-	conn     net.Conn
-	accepted bool
-}
-
-// Accept implements [net.Listener].
-func (l *oneConnection) Accept() (net.Conn, error) {
-	if l.accepted {
-		return nil, net.ErrClosed
-	}
-	l.accepted = true
-	return l.conn, nil
-}
-
-// Addr implements [net.Listener].
-func (l *oneConnection) Addr() net.Addr { return l.conn.LocalAddr() }
-
-// Close implements [net.Listener].
-func (*oneConnection) Close() error { return nil }

@@ -21,7 +21,11 @@ func (c *Cluster) isConnected(s *server) bool { return c.isMember(s) && s.partit
 func (c *Cluster) reachesQuorum(s *server) bool { return s.partition == nil && c.hasQuorum() }
 
 // connection holds the server that handled the last request of a client's connection. The cluster's lock guards it.
-type connection struct{ server *server }
+type connection struct {
+	server *server
+	// direct is true if the client has addressed that server instead of the load balancer.
+	direct bool
+}
 
 type connectionKey struct{}
 
@@ -35,7 +39,7 @@ func (c *Cluster) serverFor(r *http.Request) *server {
 	if !tracked {
 		return c.answering()
 	}
-	if conn.server == nil || conn.server.partition == nil {
+	if !conn.direct && (conn.server == nil || conn.server.partition == nil) {
 		conn.server = c.answering()
 	}
 	return conn.server

@@ -88,10 +88,14 @@ func (c *Cluster) Serve(listener net.Listener) (stop func()) { return c.ServeThr
 
 // ServeThrough is like [Cluster.Serve], but sends requests to a handler that wraps the cluster.
 func (c *Cluster) ServeThrough(listener net.Listener, handler http.Handler) (stop func()) {
-	endpoint := &http.Server{
-		Handler: handler, ReadHeaderTimeout: time.Minute, ErrorLog: log.New(io.Discard, "", 0), ConnContext: withConnection,
-		TLSConfig: &tls.Config{MinVersion: tls.VersionTLS12, ClientAuth: tls.RequestClientCert, GetCertificate: c.Certificate},
-	}
+	endpoint := newHTTPServer(handler, c.Certificate)
 	go func() { _ = endpoint.ServeTLS(listener, "", "") }()
 	return func() { _ = endpoint.Close() }
+}
+
+func newHTTPServer(handler http.Handler, certificate func(*tls.ClientHelloInfo) (*tls.Certificate, error)) *http.Server {
+	return &http.Server{
+		Handler: handler, ReadHeaderTimeout: time.Minute, ErrorLog: log.New(io.Discard, "", 0), ConnContext: withConnection,
+		TLSConfig: &tls.Config{MinVersion: tls.VersionTLS12, ClientAuth: tls.RequestClientCert, GetCertificate: certificate},
+	}
 }

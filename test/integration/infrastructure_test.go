@@ -161,7 +161,8 @@ func registerNode(ctx context.Context, servers *workload, machine *clusterv1.Mac
 		Spec:       corev1.NodeSpec{ProviderID: providerPrefix + machine.Name},
 	}
 	node.Status = corev1.NodeStatus{
-		NodeInfo: corev1.NodeSystemInfo{KubeletVersion: machine.Spec.Version},
+		NodeInfo:  corev1.NodeSystemInfo{KubeletVersion: machine.Spec.Version},
+		Addresses: []corev1.NodeAddress{{Type: corev1.NodeInternalIP, Address: fakek3s.Address(machine.Name)}},
 		Conditions: []corev1.NodeCondition{
 			{Type: corev1.NodeReady, Status: corev1.ConditionTrue},
 			{Type: corev1.NodeMemoryPressure, Status: corev1.ConditionFalse},
