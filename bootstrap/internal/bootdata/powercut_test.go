@@ -52,7 +52,11 @@ func TestScript_ResumesFromItsPerBootScriptAfterLostWrites(t *testing.T) {
 	h, m := taskhost.NewUnused(t), testMachine(FirstServer)
 	require.NoError(t, yaml.Unmarshal([]byte("{scriptPath: /test/install.sh, environment: {INSTALL_K3S_BIN_DIR: /var/bin}}"), &m.Install))
 	m.CAFiles = []File{{Path: dataDir + "/server/tls/server-ca.key", Content: []byte("key\n")}}
-	m.Files = []File{{Path: "/etc/hosts", Content: []byte("added\n"), Append: true}}
+	// A journal commit saves an append within a file's last block, but not one that needs a new block.
+	m.Files = []File{
+		{Path: "/etc/hosts", Content: []byte("added\n"), Append: true},
+		{Path: "/etc/motd", Content: []byte("added\n"), Append: true},
+	}
 	m.PreCommands = []string{"/var/bin/k3s check-config"}
 	m.PostCommands = []string{"echo after >/etc/after"}
 	plan := planOf(t, m)
@@ -61,6 +65,7 @@ func TestScript_ResumesFromItsPerBootScriptAfterLostWrites(t *testing.T) {
 	h.Run("sh", "/test/install.sh")
 	h.Remove(unit)
 	h.Write("/etc/hosts", "own\n")
+	h.Write("/etc/motd", strings.Repeat("\n", 4096))
 	h.Write("/var/lib/cloud/data/instance-id", "i-1\n")
 	h.Write("/var/lib/cloud/scripts/per-boot/other", "")
 	boot := func() {
