@@ -154,7 +154,7 @@ test-power-cuts: test-deps pinned-binaries ## Cut the power at each step of each
 .PHONY: test-arm64
 test-arm64: test-deps pinned-binaries $(DOCKER_COMPONENTS) release-test-inputs ## Run the plugins' tests, and the quick start with the release's image, for arm64 under qemu-user
 	@$(BINARIES)/deps.sh arm64
-	go run ./test/envtest/cmd/share env GOARCH=arm64 $(GO_TEST) -count=1 -exec 'env -u GOARCH qemu-aarch64' ./pkg/plugin/...
+	go run ./test/envtest/cmd/share env GOARCH=arm64 $(GO_TEST) -count=1 -timeout 2h -exec 'env -u GOARCH qemu-aarch64' ./pkg/plugin/...
 	EMULATED_ARCHITECTURE=arm64 $(GO_TEST_E2E) -count=1 -timeout 60m -run TestQuickStart/published $(GO_TEST_FLAGS) ./test/quickstart
 
 .PHONY: test-fleet
