@@ -164,12 +164,7 @@ func requireNoRequestForbidden(t *testing.T, engine *environment.Engine) {
 		for _, denial := range regexp.MustCompile(`(?m)^(\S+) .*is forbidden: User.*`).FindAllStringSubmatch(string(log), -1) {
 			at, err := time.Parse(time.RFC3339Nano, denial[1])
 			require.NoError(t, err)
-			window := 3 * time.Second
-			// A reconcile logs its errors when it ends, and a starting API server can delay a later request with "Retry-After: 5".
-			if strings.Contains(denial[0], "Reconciler error") {
-				window += 5 * time.Second
-			}
-			duringStart := slices.ContainsFunc(starts, func(start time.Time) bool { return at.After(start) && at.Sub(start) < window })
+			duringStart := slices.ContainsFunc(starts, func(start time.Time) bool { return at.After(start) && at.Sub(start) < 3*time.Second })
 			require.True(t, duringStart, "%s: %s", path, denial[0])
 		}
 	}
