@@ -76,7 +76,7 @@ func (c *faultCluster) testMistakes(t *testing.T) {
 	if c.existingHosts {
 		maxSurge = 0
 		c.observed(t, "mistake-deleted-secret", wrongInOperation, func() {
-			c.testUnusableHosts(faults.DeletedSecret, infrav1.SecretInvalidReason, "Failed to read Secret")
+			c.testUnusableHosts(faults.DeletedSecret, infrav1.SecretInvalidReason, "is being deleted, and is kept only for the cleanup of its hosts")
 		})
 		c.observed(t, "mistake-deleted-hosts", wrongInOperation, func() {
 			c.testUnusableHosts(faults.DeletedHosts, clusterv1.DeletingReason, "is being deleted. To keep the host")
