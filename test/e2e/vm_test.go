@@ -150,12 +150,18 @@ func (s *dockerSuite) createOnVM(t *testing.T, previous *upCluster, files string
 	c.runAsUser(files)
 	c.addHosts("servers", 1)
 	c.variables = "CONTROL_PLANE_ENDPOINT_IP=" + environment.VMAddress
-	c.applyTemplate("existing-hosts", clusterSpec{Servers: 1, Version: c.version}, edit{"KThreesControlPlane", withoutMissingAddOns})
+	c.applyTemplate("existing-hosts", clusterSpec{Servers: 1, Version: c.version},
+		edit{"KThreesControlPlane", withoutMissingAddOns}, edit{"KThreesControlPlane", withoutLeaderElection})
 	return c
 }
 
 // withoutMissingAddOns disables the add-ons whose images the environment lacks.
 const withoutMissingAddOns = "{kthreesConfigSpec: {serverConfig: {disableComponents: [traefik, metrics-server]}}}"
+
+// withoutLeaderElection keeps the only server running on an emulated host. K3s exits if one of these components cannot renew its lease
+// within ten seconds, which is too short there.
+const withoutLeaderElection = `{kthreesConfigSpec: {serverConfig: {kubeControllerManagerArgs: [leader-elect=false],
+  kubeSchedulerArgs: [leader-elect=false], extraConfig: {kube-cloud-controller-manager-arg: [leader-elect=false]}}}}`
 
 func (c *upCluster) writeVMManifest() {
 	c.t.Helper()
