@@ -20,7 +20,7 @@ import (
 
 const dataDir = "/var/lib/rancher/k3s"
 
-// TestVM runs the whole life of a cluster on one host with its own kernel. The cluster has the flavor's defaults.
+// TestVM runs the whole life of a cluster on one host with its own kernel.
 //
 // An emulated host is too slow for the providers' probes and leases. "up" then stops after its first server, and the providers of a
 // management cluster run the life of a second cluster on that host.
@@ -158,8 +158,8 @@ func (s *dockerSuite) createOnVM(t *testing.T, previous *upCluster, files string
 // withoutMissingAddOns disables the add-ons whose images the environment lacks.
 const withoutMissingAddOns = "{kthreesConfigSpec: {serverConfig: {disableComponents: [traefik, metrics-server]}}}"
 
-// withoutLeaderElection keeps the only server running on an emulated host. K3s exits if one of these components cannot renew its lease
-// within ten seconds, which is too short there.
+// withoutLeaderElection keeps the only server running on an emulated host. K3s exits if its scheduler or a controller manager
+// cannot renew its lease within ten seconds, and an emulated host can take longer.
 const withoutLeaderElection = `{kthreesConfigSpec: {serverConfig: {kubeControllerManagerArgs: [leader-elect=false],
   kubeSchedulerArgs: [leader-elect=false], extraConfig: {kube-cloud-controller-manager-arg: [leader-elect=false]}}}}`
 
