@@ -4,7 +4,7 @@
 # image and with the same binary path.
 
 # The compiler runs on the builder's platform and cross-compiles.
-FROM --platform=$BUILDPLATFORM golang:1.26 AS build
+FROM --platform=$BUILDPLATFORM golang:1.27 AS build
 WORKDIR /src
 
 COPY go.mod go.sum ./

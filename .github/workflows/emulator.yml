@@ -18,7 +18,7 @@ jobs:
     steps:
     - uses: actions/checkout@v6
     - uses: actions/setup-go@v6
-      with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
+      with: {go-version: "1.27", cache-dependency-path: "**/go.sum"}
     - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
     - run: sudo make deps
     - run: make conformance

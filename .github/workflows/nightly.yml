@@ -19,7 +19,7 @@ jobs:
     - uses: actions/checkout@v6
       with: {fetch-depth: 0} # The released commits are built from the history.
     - uses: actions/setup-go@v6
-      with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
+      with: {go-version: "1.27", cache-dependency-path: "**/go.sum"}
     - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
     - run: sudo make deps
     - run: make test-all
@@ -32,7 +32,7 @@ jobs:
     - uses: actions/checkout@v6
       with: {fetch-depth: 0}
     - uses: actions/setup-go@v6
-      with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
+      with: {go-version: "1.27", cache-dependency-path: "**/go.sum"}
     - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
     - run: sudo make deps
     - run: make test-upgrade
@@ -45,7 +45,7 @@ jobs:
     steps:
     - uses: actions/checkout@v6
     - uses: actions/setup-go@v6
-      with: {go-version: "1.26", check-latest: true, cache-dependency-path: "**/go.sum"} # The standard library is checked too.
+      with: {go-version: "1.27", check-latest: true, cache-dependency-path: "**/go.sum"} # The standard library is checked too.
     - run: make govulncheck
 
   race:
@@ -55,7 +55,7 @@ jobs:
     - uses: actions/checkout@v6
       with: {fetch-depth: 0} # The compatibility tests read the released commits.
     - uses: actions/setup-go@v6
-      with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
+      with: {go-version: "1.27", cache-dependency-path: "**/go.sum"}
     - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
     - run: sudo make deps
     - run: make test-product test-repository test-integration GO_TEST_FLAGS='-race -count=1'
@@ -67,7 +67,7 @@ jobs:
     steps:
     - uses: actions/checkout@v6
     - uses: actions/setup-go@v6
-      with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
+      with: {go-version: "1.27", cache-dependency-path: "**/go.sum"}
     - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
     - run: sudo make deps
     - run: make test-integration INTEGRATION_THOROUGHNESS=5
@@ -79,7 +79,7 @@ jobs:
     steps:
     - uses: actions/checkout@v6
     - uses: actions/setup-go@v6
-      with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
+      with: {go-version: "1.27", cache-dependency-path: "**/go.sum"}
     - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
     - run: sudo make deps
     - run: make simulation MODEL_FIRST_SEED=random MODEL_RUNS=20000
@@ -92,7 +92,7 @@ jobs:
     steps:
     - uses: actions/checkout@v6
     - uses: actions/setup-go@v6
-      with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
+      with: {go-version: "1.27", cache-dependency-path: "**/go.sum"}
     - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
     - run: sudo make deps
     - run: make test-capi-specs
@@ -104,7 +104,7 @@ jobs:
     - uses: actions/checkout@v6
       with: {fetch-depth: 0} # The plugins' tests read the released commits.
     - uses: actions/setup-go@v6
-      with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
+      with: {go-version: "1.27", cache-dependency-path: "**/go.sum"}
     - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
     - run: sudo make deps && sudo test/binaries/deps.sh arm64
     - run: make test-arm64
@@ -116,7 +116,7 @@ jobs:
     steps:
     - uses: actions/checkout@v6
     - uses: actions/setup-go@v6
-      with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
+      with: {go-version: "1.27", cache-dependency-path: "**/go.sum"}
     - run: sudo make test-power-cuts PATH="$PATH"
 
   released-k3s:
@@ -125,7 +125,7 @@ jobs:
     steps:
     - uses: actions/checkout@v6
     - uses: actions/setup-go@v6
-      with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
+      with: {go-version: "1.27", cache-dependency-path: "**/go.sum"}
     - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
     - run: sudo make deps
     - run: make test-e2e K3S_VERSION=v1.36.5+k3s1
@@ -137,7 +137,7 @@ jobs:
     steps:
     - uses: actions/checkout@v6
     - uses: actions/setup-go@v6
-      with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
+      with: {go-version: "1.27", cache-dependency-path: "**/go.sum"}
     - run: sudo make test-docker PATH="$PATH"
 
   real-k3s:
@@ -154,7 +154,7 @@ jobs:
     - uses: actions/checkout@v6
       with: {fetch-depth: 0} # up-previous builds a released commit.
     - uses: actions/setup-go@v6
-      with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
+      with: {go-version: "1.27", cache-dependency-path: "**/go.sum"}
     - uses: azure/setup-helm@v4
       with: {version: v4.2.0}
     - run: .github/download-inputs.sh "$INPUTS"

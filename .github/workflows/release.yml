@@ -24,7 +24,7 @@ jobs:
     - uses: actions/checkout@v6
       with: {fetch-depth: 0} # The release notes list the commits since the last release.
     - uses: actions/setup-go@v6
-      with: {go-version: "1.26"}
+      with: {go-version: "1.27"}
     - uses: docker/login-action@v4
       with: {registry: ghcr.io, username: "${{ github.actor }}", password: "${{ github.token }}"}
     - uses: sigstore/cosign-installer@v4.1.2

@@ -17,7 +17,7 @@ jobs:
     - uses: actions/checkout@v6
       with: {fetch-depth: 0} # The compatibility tests read the released commits.
     - uses: actions/setup-go@v6
-      with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
+      with: {go-version: "1.27", cache-dependency-path: "**/go.sum"}
     - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
     - run: sudo make test-deps
     - run: .ci/run
@@ -29,7 +29,7 @@ jobs:
     steps:
     - uses: actions/checkout@v6
     - uses: actions/setup-go@v6
-      with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
+      with: {go-version: "1.27", cache-dependency-path: "**/go.sum"}
     - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
     - run: sudo make deps
     - run: make lint-darwin
@@ -49,7 +49,7 @@ jobs:
     steps:
     - uses: actions/checkout@v6
     - uses: actions/setup-go@v6
-      with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
+      with: {go-version: "1.27", cache-dependency-path: "**/go.sum"}
     - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
     - run: sudo make deps
     - run: make conformance K3S_VERSION=${{ matrix.k3s }}

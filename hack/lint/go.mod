@@ -1,6 +1,6 @@
 module github.com/capk3s/capk3s/hack/lint
 
-go 1.26.0
+go 1.27.0
 
 require github.com/golangci/golangci-lint/v2 v2.15.0
 

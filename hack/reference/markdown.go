@@ -20,7 +20,7 @@ type flag struct {
 }
 
 var (
-	flagLine      = regexp.MustCompile(`^  (?:(-\w), |    )(--[\w-]+)(?: (\S+))?  +(.*)$`)
+	flagLine      = regexp.MustCompile(`^  (?:(-\w), |    )(--[\w-]+)(?:\[=true\|false\]| (\S+))?  +(.*)$`)
 	defaultSuffix = regexp.MustCompile(` ?\(default (.*)\)$`)
 )
 

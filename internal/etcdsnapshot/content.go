@@ -9,6 +9,7 @@ import (
 
 	"go.etcd.io/bbolt"
 	"go.etcd.io/etcd/api/v3/mvccpb"
+	"google.golang.org/protobuf/proto"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 
@@ -83,7 +84,7 @@ func liveValues(file string, prefixes ...string) (map[string][]byte, error) {
 		}
 		return revisions.ForEach(func(revision, encoded []byte) error {
 			var entry mvccpb.KeyValue
-			if err := entry.Unmarshal(encoded); err != nil {
+			if err := proto.Unmarshal(encoded, &entry); err != nil {
 				return err
 			}
 			key := string(entry.Key)

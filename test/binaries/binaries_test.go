@@ -32,7 +32,7 @@ func TestBuild_SaysHowFarItIs(t *testing.T) {
 		require.NoError(t, os.MkdirAll(filepath.Dir(path), 0o755))
 		require.NoError(t, os.WriteFile(path, []byte(text), 0o600))
 	}
-	write("go.mod", "module example.com/m\n\ngo 1.26\n")
+	write("go.mod", "module example.com/m\n\ngo 1.27\n")
 	write("main.go", "package main\n\nimport _ \"example.com/m/p1\"\n\nfunc main() {}\n")
 	const packages = 9
 	neverCompiled := fmt.Sprintf("\nconst New = %d\n", time.Now().UnixNano())

@@ -1,6 +1,7 @@
 package monitoring
 
 import (
+	"log/slog"
 	"regexp"
 	"slices"
 	"testing"
@@ -9,6 +10,7 @@ import (
 	monitoringv1 "github.com/prometheus-operator/prometheus-operator/pkg/apis/monitoring/v1"
 	"github.com/prometheus/common/model"
 	"github.com/prometheus/prometheus/model/rulefmt"
+	"github.com/prometheus/prometheus/promql/parser"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -180,7 +182,7 @@ func alerts(t *testing.T) []rulefmt.Rule {
 	require.NoError(t, yaml.UnmarshalStrict(read(t, "config/monitoring/alerts.yaml"), &resource))
 	spec, err := yaml.Marshal(resource.Spec)
 	require.NoError(t, err)
-	groups, errs := rulefmt.Parse(spec, false, model.UTF8Validation)
+	groups, errs := rulefmt.Parse(spec, false, model.UTF8Validation, parser.NewParser(parser.Options{}), slog.New(slog.DiscardHandler))
 	require.Empty(t, errs)
 	require.Len(t, groups.Groups, 1)
 	return groups.Groups[0].Rules

@@ -65,7 +65,7 @@ func TestDashboard_QueriesFindWhatTheyAskFor(t *testing.T) {
 	selectors := 0
 	for _, panel := range panels(t) {
 		for _, target := range panel.Targets {
-			query, err := parser.ParseExpr(variables.Replace(target.Expr))
+			query, err := parser.NewParser(parser.Options{}).ParseExpr(variables.Replace(target.Expr))
 			require.NoError(t, err, panel.Title)
 			parser.Inspect(query, func(node parser.Node, _ []parser.Node) error {
 				if selector, ok := node.(*parser.VectorSelector); ok {

@@ -1,6 +1,6 @@
 module github.com/capk3s/capk3s/test/binaries/capi
 
-go 1.26.0
+go 1.27.0
 
 require sigs.k8s.io/cluster-api v1.14.2
 

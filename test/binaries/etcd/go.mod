@@ -1,6 +1,6 @@
 module github.com/capk3s/capk3s/test/binaries/etcd
 
-go 1.26.0
+go 1.27.0
 
 require go.etcd.io/etcd/server/v3 v3.6.14
 

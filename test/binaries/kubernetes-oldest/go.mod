@@ -1,6 +1,6 @@
 module github.com/capk3s/capk3s/test/binaries/kubernetes-oldest
 
-go 1.26.0
+go 1.27.0
 
 godebug default=go1.24
 

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.etcd.io/bbolt"
 	"go.etcd.io/etcd/api/v3/mvccpb"
+	"google.golang.org/protobuf/proto"
 
 	"github.com/capk3s/capk3s/test/k3s/internal/pki"
 )
@@ -114,7 +115,7 @@ func TestReadOffline_TakesTheLastRevisionOfEachKey(t *testing.T) {
 			{"/bootstrap/b", "gone", ""},
 			{"/bootstrap/b", "", "t"},
 		} {
-			raw, err := (&mvccpb.KeyValue{Key: []byte(entry.key), Value: []byte(entry.value)}).Marshal()
+			raw, err := proto.Marshal(&mvccpb.KeyValue{Key: []byte(entry.key), Value: []byte(entry.value)})
 			if err != nil {
 				return err
 			}

@@ -8,6 +8,7 @@ import (
 
 	"go.etcd.io/bbolt"
 	"go.etcd.io/etcd/api/v3/mvccpb"
+	"google.golang.org/protobuf/proto"
 )
 
 // tombstoneLen is the size of an etcd revision key that marks a deletion.
@@ -34,7 +35,7 @@ func ReadOffline(dbFile string) (map[string][]byte, error) {
 		// Revisions come in order, so the last word on a key wins.
 		return bucket.ForEach(func(revision, value []byte) error {
 			var kv mvccpb.KeyValue
-			if err := kv.Unmarshal(value); err != nil {
+			if err := proto.Unmarshal(value, &kv); err != nil {
 				return err
 			}
 			if !strings.HasPrefix(string(kv.Key), keyPrefix) {
