@@ -21,7 +21,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/events"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -87,13 +86,13 @@ func (f *fixture) complete() *fixture {
 
 func (f *fixture) provision() {
 	f.t.Helper()
-	f.updateStatus(f.cluster, func() { f.cluster.Status.Initialization.InfrastructureProvisioned = ptr.To(true) })
+	f.updateStatus(f.cluster, func() { f.cluster.Status.Initialization.InfrastructureProvisioned = new(true) })
 }
 
 func (f *fixture) initialize() *fixture {
 	f.t.Helper()
 	f.updateStatus(f.cluster, func() {
-		f.cluster.Status.Initialization.ControlPlaneInitialized = ptr.To(true)
+		f.cluster.Status.Initialization.ControlPlaneInitialized = new(true)
 		conditions.Set(f.cluster, metav1.Condition{
 			Type: clusterv1.ClusterControlPlaneInitializedCondition, Status: metav1.ConditionTrue, Reason: "Initialized",
 		})

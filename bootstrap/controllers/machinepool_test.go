@@ -7,7 +7,6 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
@@ -52,7 +51,7 @@ func (f *fixture) usedPool(spec bootstrapv1.KThreesConfigSpec) (*clusterv1.Machi
 	pool := f.machinePool("v1.35.1+k3s1")
 	config := f.poolConfig(pool, "p", spec)
 	f.mustReconcile(config)
-	f.update(pool, func() { pool.Spec.Template.Spec.Bootstrap.DataSecretName = ptr.To("p") })
+	f.update(pool, func() { pool.Spec.Template.Spec.Bootstrap.DataSecretName = new("p") })
 	f.mustReconcile(config)
 	f.events()
 	f.counter.Reset()

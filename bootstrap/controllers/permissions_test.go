@@ -9,7 +9,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -71,14 +70,14 @@ func TestReconcile_NeverModifiesTokenOrCASecrets(t *testing.T) {
 	tests := map[string]hostile{
 		"that uses a token as its bootstrap data": func(f *fixture) *bootstrapv1.KThreesConfig {
 			config := f.machine("c-token", "worker", func(m *clusterv1.Machine, _ *bootstrapv1.KThreesConfig) {
-				m.Spec.Bootstrap.DataSecretName = ptr.To("c-token")
+				m.Spec.Bootstrap.DataSecretName = new("c-token")
 			})
 			f.updateStatus(config, func() { config.Status.DataSecretName = "c-token" })
 			return config
 		},
 		"that says to have a token as its bootstrap data": func(f *fixture) *bootstrapv1.KThreesConfig {
 			config := f.machine("m", "worker", func(m *clusterv1.Machine, _ *bootstrapv1.KThreesConfig) {
-				m.Spec.Bootstrap.DataSecretName = ptr.To("c-token")
+				m.Spec.Bootstrap.DataSecretName = new("c-token")
 			})
 			f.updateStatus(config, func() { config.Status.DataSecretName = "c-token" })
 			return config

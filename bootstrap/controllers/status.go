@@ -10,7 +10,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -99,7 +98,7 @@ func setReady(config *bootstrapv1.KThreesConfig) error {
 
 func setDataSecret(config *bootstrapv1.KThreesConfig, name string) {
 	config.Status.DataSecretName = name
-	config.Status.Initialization.DataSecretCreated = ptr.To(true)
+	config.Status.Initialization.DataSecretCreated = new(true)
 }
 
 func (r *Reconciler) patchStatus(ctx context.Context, config, original *bootstrapv1.KThreesConfig) error {

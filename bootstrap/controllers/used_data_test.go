@@ -9,7 +9,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -34,7 +33,7 @@ func (f *fixture) used(name, order string) *bootstrapv1.KThreesConfig {
 func (f *fixture) take(config *bootstrapv1.KThreesConfig) {
 	f.t.Helper()
 	machine := f.machineOf(config)
-	f.update(machine, func() { machine.Spec.Bootstrap.DataSecretName = ptr.To(config.Name) })
+	f.update(machine, func() { machine.Spec.Bootstrap.DataSecretName = new(config.Name) })
 }
 
 func (f *fixture) machineOf(config *bootstrapv1.KThreesConfig) *clusterv1.Machine {
@@ -147,7 +146,7 @@ func TestReconcile_OwnerReferenceIsPutRight(t *testing.T) {
 
 func TestReconcile_ForeignSecretIsLeftAsItIs(t *testing.T) {
 	t.Parallel()
-	other := metav1.OwnerReference{APIVersion: "v1", Kind: "ConfigMap", Name: "other", UID: "other", Controller: ptr.To(true)}
+	other := metav1.OwnerReference{APIVersion: "v1", Kind: "ConfigMap", Name: "other", UID: "other", Controller: new(true)}
 	tests := map[string]func(*corev1.Secret){
 		"another type":      func(s *corev1.Secret) { s.Type = corev1.SecretTypeOpaque },
 		"no label":          func(s *corev1.Secret) { s.Labels = nil },

@@ -10,7 +10,6 @@ import (
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -32,7 +31,7 @@ func TestReconcile_ReportsEachMissingInput(t *testing.T) {
 	}{
 		"infrastructure": {
 			prepare: func(f *fixture) *bootstrapv1.KThreesConfig {
-				f.updateStatus(f.cluster, func() { f.cluster.Status.Initialization.InfrastructureProvisioned = ptr.To(false) })
+				f.updateStatus(f.cluster, func() { f.cluster.Status.Initialization.InfrastructureProvisioned = new(false) })
 				return f.complete().initialize().machine("m", "worker")
 			},
 			reason: bootstrapv1.WaitingForInfrastructureReason, message: "Waiting for the infrastructure of Cluster c",
@@ -245,7 +244,7 @@ func TestReconcile_CertificatesAndTokenAreNeverWritten(t *testing.T) {
 func TestReconcile_PausedDoesNothing(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t).complete().initialize()
-	f.update(f.cluster, func() { f.cluster.Spec.Paused = ptr.To(true) })
+	f.update(f.cluster, func() { f.cluster.Spec.Paused = new(true) })
 	config := f.machine("m", "worker")
 	f.mustReconcile(config)
 	require.True(t, conditions.IsTrue(config, clusterv1.PausedCondition))
@@ -254,7 +253,7 @@ func TestReconcile_PausedDoesNothing(t *testing.T) {
 	f.mustReconcile(config)
 	require.Empty(t, f.counter.Writes())
 
-	f.update(f.cluster, func() { f.cluster.Spec.Paused = ptr.To(false) })
+	f.update(f.cluster, func() { f.cluster.Spec.Paused = new(false) })
 	f.mustReconcile(config)
 	f.mustReconcile(config)
 	f.requireData(config)

@@ -16,7 +16,6 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/selection"
 	"k8s.io/client-go/rest"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -56,7 +55,7 @@ func (f *fixture) startManager() *Reconciler {
 	r := &Reconciler{Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), Recorder: mgr.GetEventRecorder("test")}
 	running, stop := context.WithCancel(ctx)
 	// Until controller-runtime 0.25 the other queue may hang when it ends (its issue 3538).
-	require.NoError(f.t, r.SetupWithManager(running, mgr, controller.Options{SkipNameValidation: ptr.To(true), UsePriorityQueue: ptr.To(false)}))
+	require.NoError(f.t, r.SetupWithManager(running, mgr, controller.Options{SkipNameValidation: new(true), UsePriorityQueue: new(false)}))
 	done := make(chan error, 1)
 	go func() { done <- mgr.Start(running) }()
 	f.t.Cleanup(func() {
@@ -116,7 +115,7 @@ func (f *fixture) eventually(config *bootstrapv1.KThreesConfig, within time.Dura
 // Each awaited input must trigger a reconcile through a watch within two seconds.
 func TestManager_ChangesTakeEffectAtOnce(t *testing.T) {
 	f := newFixture(t)
-	f.updateStatus(f.cluster, func() { f.cluster.Status.Initialization.InfrastructureProvisioned = ptr.To(false) })
+	f.updateStatus(f.cluster, func() { f.cluster.Status.Initialization.InfrastructureProvisioned = new(false) })
 	f.update(f.cluster, func() { f.cluster.Spec.ControlPlaneEndpoint = clusterv1.APIEndpoint{} })
 	f.startManager()
 	config := f.machine("m", "worker", func(m *clusterv1.Machine, c *bootstrapv1.KThreesConfig) {
@@ -144,13 +143,13 @@ func TestManager_ChangesTakeEffectAtOnce(t *testing.T) {
 
 	content := envtest.Secret(f.cluster, "content", map[string]string{"other": "x"}, opaque)
 	env.Create(t, content)
-	f.update(f.cluster, func() { f.cluster.Spec.Paused = ptr.To(true) })
+	f.update(f.cluster, func() { f.cluster.Spec.Paused = new(true) })
 	require.Eventually(t, func() bool {
 		env.Refresh(t, config)
 		return conditions.IsTrue(config, clusterv1.PausedCondition)
 	}, soon, 20*time.Millisecond)
 	f.update(content, func() { content.Data["key"] = []byte("x") })
-	f.update(f.cluster, func() { f.cluster.Spec.Paused = ptr.To(false) })
+	f.update(f.cluster, func() { f.cluster.Spec.Paused = new(false) })
 	f.eventually(config, soon, bootstrapv1.AvailableReason)
 	require.Equal(t, "x", f.requireData(config).files["/f"])
 

@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
@@ -17,7 +16,7 @@ import (
 
 // startBoot gives a Machine its bootstrap data and its infrastructure at the given time.
 func startBoot(machine *clusterv1.Machine, at time.Time) {
-	machine.Spec.Bootstrap.DataSecretName = ptr.To(machine.Name)
+	machine.Spec.Bootstrap.DataSecretName = new(machine.Name)
 	machine.Status.Conditions = []metav1.Condition{
 		{Type: clusterv1.MachineInfrastructureReadyCondition, Status: metav1.ConditionTrue, LastTransitionTime: metav1.NewTime(at)},
 	}

@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -30,14 +29,14 @@ func TestReconcile_PropagatesMetadataInPlace(t *testing.T) {
 	f.controlPlane.Spec.MachineTemplate.ObjectMeta = clusterv1.ObjectMeta{
 		Labels: map[string]string{"team": "b"}, Annotations: map[string]string{"note": "y"},
 	}
-	f.controlPlane.Spec.MachineTemplate.Spec.Deletion.NodeDrainTimeoutSeconds = ptr.To[int32](30)
+	f.controlPlane.Spec.MachineTemplate.Spec.Deletion.NodeDrainTimeoutSeconds = new(int32(30))
 	require.NoError(t, env.Client.Patch(context.Background(), f.controlPlane, client.MergeFrom(before)))
 	f.run(t, 2)
 
 	machines := f.listMachines(t)
 	require.Len(t, machines, 1)
 	require.Equal(t, name, machines[0].Name, "no rollout")
-	assert.Equal(t, ptr.To[int32](30), machines[0].Spec.Deletion.NodeDrainTimeoutSeconds)
+	assert.Equal(t, new(int32(30)), machines[0].Spec.Deletion.NodeDrainTimeoutSeconds)
 	config := &bootstrapv1.KThreesConfig{ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: name}}
 	env.Refresh(t, config)
 	for _, object := range []client.Object{&machines[0], config, f.infraMachine(t, name)} {

@@ -12,7 +12,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -62,7 +61,7 @@ func TestDecide_IdentifiesTheClusterByUID(t *testing.T) {
 func TestDecide_DeletesNoServerUnlessTheClusterUIDMatches(t *testing.T) {
 	for cause, change := range map[string]func(*scope){
 		"remediation": func(s *scope) { markUnhealthy(s, "m1"); markUnhealthy(s, "m2") },
-		"scale down":  func(s *scope) { s.ControlPlane.Spec.Replicas = ptr.To[int32](1) },
+		"scale down":  func(s *scope) { s.ControlPlane.Spec.Replicas = new(int32(1)) },
 	} {
 		for name, tt := range map[string]struct {
 			uid     types.UID
@@ -149,7 +148,7 @@ func TestDecide_ChangesNoServerOfAnEmptiedExternalDatastore(t *testing.T) {
 				for _, config := range s.Configs {
 					config.Spec.ServerConfig.Datastore.Endpoint = "postgres://db/k3s"
 				}
-				s.ControlPlane.Spec.Replicas = ptr.To(replicas)
+				s.ControlPlane.Spec.Replicas = new(replicas)
 				setAnnotation(s, controlplanev1.InitializedAnnotation, `{"served":true,"clusterUID":"a"}`)
 				s.workload.Members, s.workload.ClusterUID = nil, tc.uid
 				p := decide(s)

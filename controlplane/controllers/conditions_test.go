@@ -14,7 +14,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/events"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
@@ -63,7 +62,7 @@ func TestComputeConditions_ReflectTheClusterState(t *testing.T) {
 		}, want: map[string]metav1.ConditionStatus{available: no, etcd: no}, message: "1 healthy voters of 3, but its quorum needs 2"},
 		{name: "unreachable", change: func(s *scope) {
 			s.workload.Ready = false
-			s.ControlPlane.Status.Initialization.ControlPlaneInitialized = ptr.To(true)
+			s.ControlPlane.Status.Initialization.ControlPlaneInitialized = new(true)
 			s.workload.NodesErr, s.workload.MembersErr = errors.New("down"), errors.New("down")
 		}, want: map[string]metav1.ConditionStatus{available: unknown, etcd: unknown, controlplanev1.InitializedCondition: yes}, message: "down"},
 		{name: "not started", change: func(s *scope) { *s = *newFirstServer(3) }, want: map[string]metav1.ConditionStatus{available: no, controlplanev1.InitializedCondition: no}},
@@ -90,10 +89,10 @@ func TestComputeConditions_ReflectTheClusterState(t *testing.T) {
 			}
 		}, want: map[string]metav1.ConditionStatus{etcd: no}, message: "Do not delete the Node"},
 		{name: "scaling up", change: func(s *scope) {
-			s.ControlPlane.Spec.Replicas = ptr.To[int32](5)
+			s.ControlPlane.Spec.Replicas = new(int32(5))
 		}, want: map[string]metav1.ConditionStatus{controlplanev1.ScalingUpCondition: yes}, message: "from 3 to 5"},
 		{name: "scaling down", change: func(s *scope) {
-			s.ControlPlane.Spec.Replicas = ptr.To[int32](1)
+			s.ControlPlane.Spec.Replicas = new(int32(1))
 		}, want: map[string]metav1.ConditionStatus{controlplanev1.ScalingDownCondition: yes}, message: "from 3 to 1"},
 		{name: "outdated", change: func(s *scope) {
 			s.ControlPlane.Spec.Version = "v1.36.3+k3s2"
@@ -141,7 +140,7 @@ func TestScalingDownCondition_CountsReplicasOnlyIfThereAreTooMany(t *testing.T) 
 		5: "Deleting Machine m0",
 	} {
 		s := testScope(3)
-		s.ControlPlane.Spec.Replicas = ptr.To(replicas)
+		s.ControlPlane.Spec.Replicas = new(replicas)
 		markDeleting(s, "m0")
 
 		got := scalingDownCondition(s, &plan{})
@@ -185,7 +184,7 @@ func TestComputeConditions_StayTrueWhileAServerJoins(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := testScope(2)
-			s.ControlPlane.Spec.Replicas = ptr.To[int32](3)
+			s.ControlPlane.Spec.Replicas = new(int32(3))
 			s.workload.Nodes["m1"].CreationTimestamp = metav1.NewTime(testTime.Add(-time.Minute))
 			change(s)
 			p := decide(s)
@@ -281,7 +280,7 @@ func TestReportWaits_EmitsEventsOnlyForNewFailures(t *testing.T) {
 	recorder := events.NewFakeRecorder(10)
 	r := &Reconciler{Recorder: recorder}
 	s := testScope(2)
-	s.ControlPlane.Spec.Replicas = ptr.To[int32](3)
+	s.ControlPlane.Spec.Replicas = new(int32(3))
 	for _, step := range []struct {
 		name     string
 		failures []string
@@ -315,7 +314,7 @@ func TestReportWaits_LogsExpectedWaitOnceWithoutAnEvent(t *testing.T) {
 	ctx := logr.NewContext(context.Background(), funcr.New(func(_, line string) { lines = append(lines, line) }, funcr.Options{Verbosity: 4}))
 	recorder := events.NewFakeRecorder(10)
 	s := testScope(2)
-	s.ControlPlane.Spec.Replicas = ptr.To[int32](3)
+	s.ControlPlane.Spec.Replicas = new(int32(3))
 	markDeleting(s, "m1")
 	for range 2 {
 		p := &plan{}

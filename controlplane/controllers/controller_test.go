@@ -31,7 +31,7 @@ import (
 
 func TestReconcile_InitializesTheClusterWithOneServer(t *testing.T) {
 	t.Parallel()
-	f := newFixture(t, func(cp *controlplanev1.KThreesControlPlane) { cp.Spec.Replicas = ptr.To[int32](3) })
+	f := newFixture(t, func(cp *controlplanev1.KThreesControlPlane) { cp.Spec.Replicas = new(int32(3)) })
 
 	f.run(t, 1)
 	machines := f.listMachines(t)
@@ -241,7 +241,7 @@ func TestReconcile_DoesNothingWhilePaused(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	before := f.cluster.DeepCopy()
-	f.cluster.Spec.Paused = ptr.To(true)
+	f.cluster.Spec.Paused = new(true)
 	require.NoError(t, env.Client.Patch(context.Background(), f.cluster, client.MergeFrom(before)))
 	f.run(t, 3)
 	assert.Empty(t, f.listMachines(t))
@@ -352,7 +352,7 @@ func TestReconcile_UnreachableWorkloadClusterIsNotAnError(t *testing.T) {
 	for _, initialized := range []bool{false, true} {
 		if initialized {
 			before := f.controlPlane.DeepCopy()
-			f.controlPlane.Status.Initialization.ControlPlaneInitialized = ptr.To(true)
+			f.controlPlane.Status.Initialization.ControlPlaneInitialized = new(true)
 			require.NoError(t, env.Client.Status().Patch(context.Background(), f.controlPlane, client.MergeFrom(before)))
 		}
 		result, err := f.Reconcile(context.Background(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.controlPlane)})

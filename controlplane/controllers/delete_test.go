@@ -11,7 +11,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/events"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -75,7 +74,7 @@ func TestReconcile_DeletedControlPlaneWaitsForTheWorkersOfItsCluster(t *testing.
 			ctx := context.Background()
 			f := newFixture(t)
 			f.run(t, 3)
-			f.controlPlane.Status.Initialization.ControlPlaneInitialized = ptr.To(tc.served)
+			f.controlPlane.Status.Initialization.ControlPlaneInitialized = new(tc.served)
 			require.NoError(t, env.Client.Status().Update(ctx, f.controlPlane))
 			if tc.serversLost {
 				require.NoError(t, env.Client.DeleteAllOf(ctx, &clusterv1.Machine{}, client.InNamespace(f.cluster.Namespace)))

@@ -11,7 +11,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/tools/events"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	capicontrollerutil "sigs.k8s.io/cluster-api/util/controller"
@@ -59,7 +58,7 @@ func newFixture(t *testing.T, change ...func(*controlplanev1.KThreesControlPlane
 	})
 	env.Create(t, cluster)
 	before := cluster.DeepCopy()
-	cluster.Status.Initialization.InfrastructureProvisioned = ptr.To(true)
+	cluster.Status.Initialization.InfrastructureProvisioned = new(true)
 	require.NoError(t, env.Client.Status().Patch(ctx, cluster, client.MergeFrom(before)))
 
 	template := builder.InfrastructureMachineTemplate(namespace, "t1").Build()

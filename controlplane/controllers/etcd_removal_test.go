@@ -14,7 +14,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/client-go/tools/events"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -128,7 +127,7 @@ func TestDecide_HoldsDeletingServerUntilItsMemberIsRemoved(t *testing.T) {
 		}, waits: etcd.MemberJoiningReason},
 		{name: "no Node, and the cluster is unreachable", servers: 3, change: func(s *scope) {
 			neverJoined(s, name)
-			s.ControlPlane.Status.Initialization.ControlPlaneInitialized = ptr.To(true)
+			s.ControlPlane.Status.Initialization.ControlPlaneInitialized = new(true)
 			loseAPI(s)
 		}, waits: "down"},
 		{name: "never joined, and an older Node had its address", servers: 3, change: func(s *scope) {
@@ -353,7 +352,7 @@ func TestObserve_ReadsEtcdLeaseHolderOnlyBeforeARemoval(t *testing.T) {
 	ctx := context.Background()
 	lease := &coordinationv1.Lease{
 		ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: k3s.EtcdLease},
-		Spec:       coordinationv1.LeaseSpec{HolderIdentity: ptr.To("m1")},
+		Spec:       coordinationv1.LeaseSpec{HolderIdentity: new("m1")},
 	}
 	env.Create(t, lease)
 	t.Cleanup(func() { require.NoError(t, env.Client.Delete(ctx, lease)) })
@@ -364,11 +363,11 @@ func TestObserve_ReadsEtcdLeaseHolderOnlyBeforeARemoval(t *testing.T) {
 		want   string
 	}{
 		{name: "settled"},
-		{name: "scaling down", change: func(s *scope) { s.ControlPlane.Spec.Replicas = ptr.To[int32](1) }, want: "m1"},
+		{name: "scaling down", change: func(s *scope) { s.ControlPlane.Spec.Replicas = new(int32(1)) }, want: "m1"},
 		{name: "a rollout that adds a server first", change: outdate},
 		{name: "a rollout that removes a server first", change: func(s *scope) {
 			outdate(s)
-			s.ControlPlane.Spec.Rollout.Strategy.RollingUpdate.MaxSurge = ptr.To(intstr.FromInt32(0))
+			s.ControlPlane.Spec.Rollout.Strategy.RollingUpdate.MaxSurge = new(intstr.FromInt32(0))
 		}, want: "m1"},
 	}
 	for _, tc := range cases {
@@ -385,7 +384,7 @@ func TestObserve_ReadsEtcdLeaseHolderOnlyBeforeARemoval(t *testing.T) {
 func TestDecide_ScalesDownWithoutEtcdLeaseHolder(t *testing.T) {
 	env.Require(t)
 	s := testScope(3)
-	s.ControlPlane.Spec.Replicas = ptr.To[int32](1)
+	s.ControlPlane.Spec.Replicas = new(int32(1))
 	assert.Empty(t, readLeaseHolder(t, s))
 	assert.NotNil(t, decide(s).delete)
 }

@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -56,7 +55,7 @@ func TestDecide_RequiresSnapshotBeforeRollout(t *testing.T) {
 	}{
 		{name: "a different minor version", change: []func(*scope){upgrade}, saves: true, waits: "to be saved"},
 		{name: "maxSurge is 0", change: []func(*scope){upgrade, func(s *scope) {
-			s.ControlPlane.Spec.Rollout.Strategy.RollingUpdate.MaxSurge = ptr.To(intstr.FromInt32(0))
+			s.ControlPlane.Spec.Rollout.Strategy.RollingUpdate.MaxSurge = new(intstr.FromInt32(0))
 		}}, saves: true, waits: "to be saved"},
 		{name: "the snapshot is being saved", change: []func(*scope){upgrade, func(s *scope) { s.savingSnapshot = true }}, waits: "to be saved"},
 		{name: "the snapshot exists", change: []func(*scope){upgrade, snapshots(snapshotAged(before, onDisk, time.Minute))}},

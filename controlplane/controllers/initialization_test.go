@@ -9,7 +9,6 @@ import (
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/events"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -39,11 +38,11 @@ func TestState_DetectsInitializationFromAnyEvidence(t *testing.T) {
 		{name: "malformed annotation", change: func(s *scope) {
 			setAnnotation(s, controlplanev1.InitializedAnnotation, "?")
 		}, want: true},
-		{name: "status", change: func(s *scope) { s.ControlPlane.Status.Initialization.ControlPlaneInitialized = ptr.To(true) }, want: true},
+		{name: "status", change: func(s *scope) { s.ControlPlane.Status.Initialization.ControlPlaneInitialized = new(true) }, want: true},
 		{name: "Cluster's condition", change: func(s *scope) {
 			s.Cluster.Status.Conditions = []metav1.Condition{{Type: clusterv1.ClusterControlPlaneInitializedCondition, Status: metav1.ConditionTrue}}
 		}, want: true},
-		{name: "a Machine's data Secret", change: func(s *scope) { bare(s).Spec.Bootstrap.DataSecretName = ptr.To("m0") }, want: true},
+		{name: "a Machine's data Secret", change: func(s *scope) { bare(s).Spec.Bootstrap.DataSecretName = new("m0") }, want: true},
 		{name: "a Machine's provider id", change: func(s *scope) { bare(s).Spec.ProviderID = "sandbox:///m0" }, want: true},
 		{name: "a Machine's Node", change: func(s *scope) { bare(s).Status.NodeRef.Name = "m0" }, want: true},
 	}
@@ -154,7 +153,7 @@ func TestDecide_RemovesAllowInitAnnotationFromRunningCluster(t *testing.T) {
 
 func TestDecide_DoesNotInitializeWhileTheEndpointResponds(t *testing.T) {
 	s := testScope(0)
-	s.ControlPlane.Spec.Replicas = ptr.To[int32](1)
+	s.ControlPlane.Spec.Replicas = new(int32(1))
 	s.liveFacts = &initialization.Facts{Cluster: s.Cluster, ControlPlane: s.ControlPlane, EndpointAnswers: true}
 	setAnnotation(s, controlplanev1.AllowInitAnnotation, "true")
 	p := decide(s)
@@ -167,14 +166,14 @@ func TestDecide_DoesNotInitializeWhileTheEndpointResponds(t *testing.T) {
 func TestDecide_InitializesAClusterOnce(t *testing.T) {
 	t.Run("a new cluster gets a first Machine", func(t *testing.T) {
 		s := testScope(0)
-		s.ControlPlane.Spec.Replicas = ptr.To(int32(3))
+		s.ControlPlane.Spec.Replicas = new(int32(3))
 		p := decide(s)
 		require.NotNil(t, p.create)
 		assert.True(t, p.create.First)
 	})
 	t.Run("a record without Machines blocks initialization", func(t *testing.T) {
 		s := testScope(0)
-		s.ControlPlane.Spec.Replicas = ptr.To(int32(3))
+		s.ControlPlane.Spec.Replicas = new(int32(3))
 		setAnnotation(s, controlplanev1.InitializedAnnotation, "{}")
 		p := decide(s)
 		assert.Nil(t, p.create)
@@ -182,7 +181,7 @@ func TestDecide_InitializesAClusterOnce(t *testing.T) {
 	})
 	t.Run("allow-init overrides a record without Machines", func(t *testing.T) {
 		s := testScope(0)
-		s.ControlPlane.Spec.Replicas = ptr.To(int32(3))
+		s.ControlPlane.Spec.Replicas = new(int32(3))
 		setAnnotation(s, controlplanev1.InitializedAnnotation, "{}")
 		setAnnotation(s, controlplanev1.AllowInitAnnotation, "true")
 		p := decide(s)
@@ -191,7 +190,7 @@ func TestDecide_InitializesAClusterOnce(t *testing.T) {
 	})
 	t.Run("no Machines, but an external datastore has the data", func(t *testing.T) {
 		s := testScope(0)
-		s.ControlPlane.Spec.Replicas = ptr.To(int32(3))
+		s.ControlPlane.Spec.Replicas = new(int32(3))
 		setAnnotation(s, controlplanev1.InitializedAnnotation, "{}")
 		useDatabase(s)
 		assert.Nil(t, decide(s).create, "a server cannot join until Cluster API reports the cluster as initialized")
@@ -228,10 +227,10 @@ func TestDecide_InitializesAClusterOnce(t *testing.T) {
 			setAnnotation(s, controlplanev1.InitializedAnnotation, `{"machine":"m0"}`)
 		}, "m0"},
 		"of two first Machines none initializes when one has bootstrap data": {func(s *scope) {
-			s.Machines["m0"].Spec.Bootstrap.DataSecretName = ptr.To("m0")
+			s.Machines["m0"].Spec.Bootstrap.DataSecretName = new("m0")
 		}, ""},
 		"of two first Machines none initializes while one is being deleted": {func(s *scope) {
-			s.Machines["m0"].DeletionTimestamp = ptr.To(metav1.NewTime(testTime))
+			s.Machines["m0"].DeletionTimestamp = new(metav1.NewTime(testTime))
 		}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -258,7 +257,7 @@ func TestDecide_InitializesAClusterOnce(t *testing.T) {
 func TestDecide_InitializesAgainAfterTheFirstServerNeverStarted(t *testing.T) {
 	newLost := func() *scope {
 		s := testScope(0)
-		s.ControlPlane.Spec.Replicas = ptr.To(int32(3))
+		s.ControlPlane.Spec.Replicas = new(int32(3))
 		setAnnotation(s, controlplanev1.InitializedAnnotation, `{"machine":"m0","abandoned":true}`)
 		setAnnotation(s, controlplanev1.RemediationInProgressAnnotation, remediationRecord("m0", time.Minute, 0))
 		return s
@@ -281,7 +280,7 @@ func TestDecide_InitializesAgainAfterTheFirstServerNeverStarted(t *testing.T) {
 		"the server was not abandoned, so it may be missing from a backup": func(s *scope) {
 			setAnnotation(s, controlplanev1.InitializedAnnotation, `{"machine":"m0"}`)
 		},
-		"the control plane's status is initialized": func(s *scope) { s.ControlPlane.Status.Initialization.ControlPlaneInitialized = ptr.To(true) },
+		"the control plane's status is initialized": func(s *scope) { s.ControlPlane.Status.Initialization.ControlPlaneInitialized = new(true) },
 		"the Cluster's condition is initialized": func(s *scope) {
 			conditions.Set(s.Cluster, metav1.Condition{Type: clusterv1.ClusterControlPlaneInitializedCondition, Status: metav1.ConditionTrue, Reason: "Test"})
 		},

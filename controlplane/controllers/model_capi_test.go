@@ -77,7 +77,7 @@ func (m *model) provision(s *modelServer) {
 		s.role = role
 		s.bootsAt = m.now.Add(30*time.Second + m.within(time.Minute))
 		s.firstBootAt = s.bootsAt
-		s.machine.Spec.Bootstrap.DataSecretName = ptr.To(s.name)
+		s.machine.Spec.Bootstrap.DataSecretName = new(s.name)
 		s.peers = slices.DeleteFunc(slices.Clone(m.servers), func(peer *modelServer) bool {
 			return peer.machine == nil || len(peer.machine.Status.Addresses) == 0 ||
 				role == restores && s.config.Annotations[bootstrapv1.RestoreDiscardsAnnotation] == "true"
@@ -124,7 +124,7 @@ func (m *model) startDeletion(s *modelServer) {
 		if m.updates != nil && m.updates.failedOn == s {
 			m.updates.failedOn = nil
 		}
-		s.machine.DeletionTimestamp = ptr.To(metav1.NewTime(m.now))
+		s.machine.DeletionTimestamp = new(metav1.NewTime(m.now))
 		m.controller.wake()
 	}
 }

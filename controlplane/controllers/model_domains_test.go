@@ -22,7 +22,7 @@ func (m *model) changeFailureDomains() {
 	names = names[:2+m.random.IntN(2)]
 	m.cluster.Status.FailureDomains = []clusterv1.FailureDomain{{Name: "workers"}}
 	for _, name := range names {
-		m.cluster.Status.FailureDomains = append(m.cluster.Status.FailureDomains, clusterv1.FailureDomain{Name: name, ControlPlane: ptr.To(true)})
+		m.cluster.Status.FailureDomains = append(m.cluster.Status.FailureDomains, clusterv1.FailureDomain{Name: name, ControlPlane: new(true)})
 	}
 	m.logf("the failure domains of the control plane are %v", names)
 	m.controller.wake()

@@ -7,7 +7,6 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -222,8 +221,8 @@ func (m *model) scale() {
 	if replicas >= 3 && m.chance(3) {
 		surge = 0
 	}
-	m.controlPlane.Spec.Replicas = ptr.To(replicas)
-	m.controlPlane.Spec.Rollout.Strategy.RollingUpdate.MaxSurge = ptr.To(intstr.FromInt32(surge))
+	m.controlPlane.Spec.Replicas = new(replicas)
+	m.controlPlane.Spec.Rollout.Strategy.RollingUpdate.MaxSurge = new(intstr.FromInt32(surge))
 	m.logf("the user wants %d servers, with maxSurge %d", replicas, surge)
 	m.controller.wake()
 }

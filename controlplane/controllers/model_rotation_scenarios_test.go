@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-	"k8s.io/utils/ptr"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -75,7 +74,7 @@ func requestRotationOf(t *testing.T, shape topology) *rotationScenario {
 	}
 	c.useRealTokens()
 	c.tokens.anonymousAuth = !shape.external
-	c.healthCheck, c.controlPlane.Spec.Replicas = true, ptr.To(shape.replicas)
+	c.healthCheck, c.controlPlane.Spec.Replicas = true, new(shape.replicas)
 	c.await("the cluster to start", c.isSettled)
 	c.original, c.previous = slices.Clone(c.servers), c.servers[0].tokens.configured
 	c.requestTokens()

@@ -10,7 +10,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -255,7 +254,7 @@ func (m *model) stepWorker(w *modelWorker) bool {
 	if w.password == "" {
 		if tokens := m.lookupToken(joins); tokens != nil && !m.initializedAt.IsZero() {
 			w.password, w.renderedAt, w.bootsAt = tokens.Of(k3s.NodeUser), m.now, m.now.Add(time.Minute+m.within(10*time.Minute))
-			w.machine.Spec.Bootstrap.DataSecretName = ptr.To(w.machine.Name)
+			w.machine.Spec.Bootstrap.DataSecretName = new(w.machine.Name)
 			w.config.Annotations = map[string]string{
 				clusterv1.MachineCertificatesExpiryDateAnnotation: m.now.Add(k3s.CertificateLifetime).Format(time.RFC3339),
 			}

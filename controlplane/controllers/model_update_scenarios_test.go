@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -38,7 +37,7 @@ func startInPlaceCluster(t *testing.T, shape topology, options controlplanev1.In
 	t.Helper()
 	c := &updateScenario{scenario: scenario{model: newPlainModel(1), t: t}}
 	c.useInPlaceUpdates(options)
-	c.healthCheck, c.controlPlane.Spec.Replicas = true, ptr.To(shape.replicas)
+	c.healthCheck, c.controlPlane.Spec.Replicas = true, new(shape.replicas)
 	c.await("the cluster to start", c.isSettled)
 	c.initial, c.previous = slices.Clone(c.servers), c.wantedBuild()
 	return c

@@ -9,7 +9,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/events"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -22,7 +21,7 @@ import (
 func standalone(f *fixture, change ...func(*clusterv1.Machine)) *clusterv1.Machine {
 	return envtest.Machine(f.cluster, "standalone", append([]func(*clusterv1.Machine){func(m *clusterv1.Machine) {
 		m.Labels[clusterv1.MachineControlPlaneLabel] = ""
-		m.Spec.Bootstrap.DataSecretName = ptr.To("data")
+		m.Spec.Bootstrap.DataSecretName = new("data")
 		m.Spec.InfrastructureRef = clusterv1.ContractVersionedObjectReference{
 			APIGroup: f.controlPlane.Spec.MachineTemplate.Spec.InfrastructureRef.APIGroup, Kind: "GenericInfrastructureMachine", Name: "standalone",
 		}
@@ -75,7 +74,7 @@ func TestReconcile_LeavesUnadoptableMachinesUnchanged(t *testing.T) {
 			name: "controlled by a KubeadmControlPlane", reason: controlplanev1.ForeignMachinesReason, message: "is controlled by KubeadmControlPlane other",
 			change: func(m *clusterv1.Machine) {
 				m.OwnerReferences = []metav1.OwnerReference{{
-					APIVersion: "controlplane.cluster.x-k8s.io/v1beta2", Kind: "KubeadmControlPlane", Name: "other", UID: "other", Controller: ptr.To(true),
+					APIVersion: "controlplane.cluster.x-k8s.io/v1beta2", Kind: "KubeadmControlPlane", Name: "other", UID: "other", Controller: new(true),
 				}}
 			},
 		},
@@ -83,7 +82,7 @@ func TestReconcile_LeavesUnadoptableMachinesUnchanged(t *testing.T) {
 			name: "controlled by a different KThreesControlPlane", reason: controlplanev1.ForeignMachinesReason, message: "is controlled by KThreesControlPlane other",
 			change: func(m *clusterv1.Machine) {
 				m.OwnerReferences = []metav1.OwnerReference{{
-					APIVersion: controlplanev1.GroupVersion.String(), Kind: "KThreesControlPlane", Name: "other", UID: "other", Controller: ptr.To(true),
+					APIVersion: controlplanev1.GroupVersion.String(), Kind: "KThreesControlPlane", Name: "other", UID: "other", Controller: new(true),
 				}}
 			},
 		},

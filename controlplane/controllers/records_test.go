@@ -13,7 +13,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/events"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -64,7 +63,7 @@ func restoredFixture(t *testing.T) (f *fixture, exported map[string]string) {
 	f.run(t, 2)
 	exported = maps.Clone(f.controlPlane.Annotations)
 	f.controlPlane.Spec.Restore = controlplanev1.RestoreSpec{
-		Snapshot: "/snapshot", RequestedAt: metav1.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC), DiscardCurrentData: ptr.To(true),
+		Snapshot: "/snapshot", RequestedAt: metav1.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC), DiscardCurrentData: new(true),
 	}
 	f.annotate(t, controlplanev1.InitializedAnnotation, completedRestore)
 	f.annotate(t, controlplanev1.SnapshotsAnnotation, recordedSnapshots)

@@ -7,7 +7,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -30,7 +29,7 @@ func reportUnhealthy(t *testing.T, machine *clusterv1.Machine) {
 func TestReconcile_ReplacesFirstServerThatNeverStarts(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t, func(cp *controlplanev1.KThreesControlPlane) {
-		cp.Spec.Remediation.MaxRetry = ptr.To[int32](1)
+		cp.Spec.Remediation.MaxRetry = new(int32(1))
 	})
 	f.run(t, 2)
 	first := f.listMachines(t)[0]

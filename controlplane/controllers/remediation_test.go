@@ -12,7 +12,6 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	v1beta1conditions "sigs.k8s.io/cluster-api/util/conditions/deprecated/v1beta1"
@@ -198,22 +197,22 @@ func TestDecide_CountsTheRetriesOfARemediation(t *testing.T) {
 		{name: "a replacement fails", record: remediationRecord("x", time.Minute, 0), count: 1},
 		{name: "a later replacement fails", record: remediationRecord("x", time.Minute, 4), count: 5},
 		{name: "a failure after the default healthy period is not a retry", record: remediationRecord("x", time.Hour, 4)},
-		{name: "a failure after minHealthyPeriodSeconds is not a retry", record: remediationRecord("x", 10*time.Minute, 4), spec: controlplanev1.RemediationSpec{MinHealthyPeriodSeconds: ptr.To[int32](600)}},
+		{name: "a failure after minHealthyPeriodSeconds is not a retry", record: remediationRecord("x", 10*time.Minute, 4), spec: controlplanev1.RemediationSpec{MinHealthyPeriodSeconds: new(int32(600))}},
 		{name: "a replacement that never got a Node is always a retry", record: remediationRecord("x", 2*time.Hour, 4), noNode: true, count: 5},
 		{name: "a replacement that failed early is a retry, however late it is remediated", record: remediationRecord("x", 2*time.Hour, 4), since: 2*time.Hour - time.Minute, count: 5},
 		{
 			name: "waiting does not reset maxRetry", record: remediationRecord("x", 2*time.Hour, 2), since: 2*time.Hour - time.Minute,
-			spec: controlplanev1.RemediationSpec{MaxRetry: ptr.To[int32](2)}, reason: controlplanev1.CannotBeRemediatedReason,
+			spec: controlplanev1.RemediationSpec{MaxRetry: new(int32(2))}, reason: controlplanev1.CannotBeRemediatedReason,
 		},
 		{
 			name: "the user corrects the spec after the last retry", record: remediationRecord("x", time.Minute, 2), version: "v1.36.4+k3s1",
-			spec: controlplanev1.RemediationSpec{MaxRetry: ptr.To[int32](2), RetryPeriodSeconds: ptr.To[int32](600)},
+			spec: controlplanev1.RemediationSpec{MaxRetry: new(int32(2)), RetryPeriodSeconds: new(int32(600))},
 		},
-		{name: "within the retry period", record: remediationRecord("x", time.Minute, 0), spec: controlplanev1.RemediationSpec{RetryPeriodSeconds: ptr.To[int32](90)}, wait: 30 * time.Second, reason: controlplanev1.RemediationDeferredReason},
-		{name: "after the retry period", record: remediationRecord("x", time.Minute, 0), spec: controlplanev1.RemediationSpec{RetryPeriodSeconds: ptr.To[int32](60)}, count: 1},
-		{name: "maxRetry reached", record: remediationRecord("x", time.Minute, 1), spec: controlplanev1.RemediationSpec{MaxRetry: ptr.To[int32](2)}, count: 2},
-		{name: "maxRetry exceeded", record: remediationRecord("x", time.Minute, 2), spec: controlplanev1.RemediationSpec{MaxRetry: ptr.To[int32](2)}, reason: controlplanev1.CannotBeRemediatedReason},
-		{name: "maxRetry 0 allows the first remediation", spec: controlplanev1.RemediationSpec{MaxRetry: ptr.To[int32](0)}},
+		{name: "within the retry period", record: remediationRecord("x", time.Minute, 0), spec: controlplanev1.RemediationSpec{RetryPeriodSeconds: new(int32(90))}, wait: 30 * time.Second, reason: controlplanev1.RemediationDeferredReason},
+		{name: "after the retry period", record: remediationRecord("x", time.Minute, 0), spec: controlplanev1.RemediationSpec{RetryPeriodSeconds: new(int32(60))}, count: 1},
+		{name: "maxRetry reached", record: remediationRecord("x", time.Minute, 1), spec: controlplanev1.RemediationSpec{MaxRetry: new(int32(2))}, count: 2},
+		{name: "maxRetry exceeded", record: remediationRecord("x", time.Minute, 2), spec: controlplanev1.RemediationSpec{MaxRetry: new(int32(2))}, reason: controlplanev1.CannotBeRemediatedReason},
+		{name: "maxRetry 0 allows the first remediation", spec: controlplanev1.RemediationSpec{MaxRetry: new(int32(0))}},
 		{name: "malformed annotation", record: "{", count: 0},
 		{name: "the count of a pending remediation is carried over", pending: remediationRecord("other", time.Minute, 3), count: 3},
 		{name: "a remediation interrupted before the deletion is not counted twice", pending: remediationRecord("m1", time.Minute, 3), record: remediationRecord("x", 2*time.Minute, 0), count: 1},
@@ -340,7 +339,7 @@ func TestRemediation_IsReported(t *testing.T) {
 	p = plan{machineChange: machineChange{delete: machine, remediate: &machines.Remediation{Machine: machine.Name}}}
 	assert.Equal(t, "* Machine m1 is being deleted and will be replaced", remediatingCondition(s, &p).Message)
 	deleting := machine.DeepCopy()
-	deleting.DeletionTimestamp = ptr.To(metav1.Now())
+	deleting.DeletionTimestamp = new(metav1.Now())
 	reportRemediated(&plan{}, deleting)
 	assert.Equal(t, controlplanev1.MachineDeletingReason, conditions.GetReason(deleting, clusterv1.MachineOwnerRemediatedCondition))
 
@@ -362,13 +361,13 @@ func TestRemediation_IsReported(t *testing.T) {
 
 	reportLastRemediation(s)
 	assert.Equal(t, "newer", s.ControlPlane.Status.LastRemediation.Machine)
-	assert.Equal(t, ptr.To[int32](2), s.ControlPlane.Status.LastRemediation.RetryCount)
+	assert.Equal(t, new(int32(2)), s.ControlPlane.Status.LastRemediation.RetryCount)
 }
 
 // A message that changed on every reconcile would be written every time, and each write would trigger another reconcile.
 func TestDecide_KeepsMessageStableDuringRetryPeriod(t *testing.T) {
 	s := testScope(3)
-	s.ControlPlane.Spec.Remediation.RetryPeriodSeconds = ptr.To[int32](600)
+	s.ControlPlane.Spec.Remediation.RetryPeriodSeconds = new(int32(600))
 	kill(s, "m1").Annotations[controlplanev1.RemediationForAnnotation] = remediationRecord("x", time.Minute, 0)
 	before := decide(s).refused
 	require.NotNil(t, before)
@@ -387,6 +386,6 @@ func TestDecide_UsesTheShortestRequeue(t *testing.T) {
 	require.NotNil(t, p.refused, "one change at a time")
 	assert.Equal(t, removalPoll, p.requeueAfter, "the removal is still polled")
 
-	s.ControlPlane.Spec.Remediation.RetryPeriodSeconds = ptr.To[int32](600)
+	s.ControlPlane.Spec.Remediation.RetryPeriodSeconds = new(int32(600))
 	assert.Equal(t, removalPoll, decide(s).requeueAfter, "a longer retry period does not delay the poll")
 }

@@ -7,7 +7,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/pkg/initialization"
@@ -106,7 +105,7 @@ func TestDecide_CancelsRestoreOnlyAtTheUsersRequest(t *testing.T) {
 		"a previous server responds without quorum, and discardCurrentData is set": {func(s *scope) {
 			s.restore.EndpointResponds = true
 			requestRestore(s, testTime.Add(time.Minute))
-			s.ControlPlane.Spec.Restore.DiscardCurrentData = ptr.To(true)
+			s.ControlPlane.Spec.Restore.DiscardCurrentData = new(true)
 		}, true},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -9,7 +9,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/tools/events"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/cluster-api/util/test/builder"
@@ -136,7 +135,7 @@ func TestDecide_AbandonsFirstServerBeforeRestore(t *testing.T) {
 
 func TestDecide_RestoresOnlyWhenPreconditionsHold(t *testing.T) {
 	discard := func(s *scope) {
-		s.ControlPlane.Spec.Restore.DiscardCurrentData = ptr.To(true)
+		s.ControlPlane.Spec.Restore.DiscardCurrentData = new(true)
 		s.ControlPlane.Spec.Restore.Snapshot = "snapshot-1"
 		s.ControlPlane.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.S3.Bucket = "b"
 		s.snapshots = []snapshot.Snapshot{{Name: "snapshot-1", Location: "s3://b/snapshot-1", TokenHash: k3s.TokenHash("secret")}}
@@ -275,7 +274,7 @@ func TestDecide_RestoresOnce(t *testing.T) {
 // The management cluster was lost too. The Secrets were restored, and the manifests come from Git.
 func TestDecide_RestoresSnapshotInsteadOfInitializingEmptyCluster(t *testing.T) {
 	s := testScope(0)
-	s.ControlPlane.Spec.Replicas = ptr.To[int32](3)
+	s.ControlPlane.Spec.Replicas = new(int32(3))
 	requestRestore(s, testTime)
 	assert.True(t, s.state().Phase != initialization.NotStarted, "a missing key is not generated")
 	s.credentials.Token, s.credentials.TokenErr = nil, refusal.New(controlplanev1.TokenLostReason, "")

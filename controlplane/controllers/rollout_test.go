@@ -10,7 +10,6 @@ import (
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -92,7 +91,7 @@ func TestDecide_KeepsServerWhoseObjectsWereDeleted(t *testing.T) {
 		for _, replicas := range []int32{3, 5} {
 			t.Run(fmt.Sprintf("%s, of %d", name, replicas), func(t *testing.T) {
 				s := testScope(3)
-				s.ControlPlane.Spec.Replicas = ptr.To(replicas)
+				s.ControlPlane.Spec.Replicas = new(replicas)
 				for name := range s.Machines {
 					s.InfraMachines[name] = &unstructured.Unstructured{Object: map[string]any{}}
 				}

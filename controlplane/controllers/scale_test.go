@@ -11,7 +11,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -76,7 +75,7 @@ func TestDecide_ScalesUpOnlyWhenPreflightChecksPass(t *testing.T) {
 	for _, tc := range cases {
 		t.Run(tc.name, func(t *testing.T) {
 			s := testScope(tc.servers)
-			s.ControlPlane.Spec.Replicas = ptr.To(int32(5))
+			s.ControlPlane.Spec.Replicas = new(int32(5))
 			if tc.change != nil {
 				tc.change(s)
 			}
@@ -105,15 +104,15 @@ func TestDecide_RemovesAServerOnlyWhenEtcdKeepsItsQuorum(t *testing.T) {
 		{name: "an outdated server first", change: func(s *scope) { s.Machines["m1"].Spec.Version = "v1.35.1+k3s1" }, delete: "m1"},
 		{name: "an unhealthy server first", change: func(s *scope) { setNode(s, "m2", k3s.EtcdIsVoterCondition, corev1.ConditionFalse) }, delete: "m2"},
 		{name: "the fullest failure domain first", change: func(s *scope) {
-			s.Cluster.Status.FailureDomains = []clusterv1.FailureDomain{{Name: "a", ControlPlane: ptr.To(true)}, {Name: "b", ControlPlane: ptr.To(true)}}
+			s.Cluster.Status.FailureDomains = []clusterv1.FailureDomain{{Name: "a", ControlPlane: new(true)}, {Name: "b", ControlPlane: new(true)}}
 			s.Machines["m0"].Spec.FailureDomain, s.Machines["m1"].Spec.FailureDomain, s.Machines["m2"].Spec.FailureDomain = "a", "b", "b"
 		}, delete: "m1"},
 		{name: "a server in a withdrawn failure domain first", change: func(s *scope) {
-			s.Cluster.Status.FailureDomains = []clusterv1.FailureDomain{{Name: "a", ControlPlane: ptr.To(true)}, {Name: "b", ControlPlane: ptr.To(false)}}
+			s.Cluster.Status.FailureDomains = []clusterv1.FailureDomain{{Name: "a", ControlPlane: new(true)}, {Name: "b", ControlPlane: new(false)}}
 			s.Machines["m0"].Spec.FailureDomain, s.Machines["m1"].Spec.FailureDomain, s.Machines["m2"].Spec.FailureDomain = "a", "a", "b"
 		}, delete: "m2"},
 		{name: "an unhealthy server before the fullest failure domain", change: func(s *scope) {
-			s.Cluster.Status.FailureDomains = []clusterv1.FailureDomain{{Name: "a", ControlPlane: ptr.To(true)}, {Name: "b", ControlPlane: ptr.To(true)}}
+			s.Cluster.Status.FailureDomains = []clusterv1.FailureDomain{{Name: "a", ControlPlane: new(true)}, {Name: "b", ControlPlane: new(true)}}
 			s.Machines["m0"].Spec.FailureDomain, s.Machines["m1"].Spec.FailureDomain, s.Machines["m2"].Spec.FailureDomain = "a", "b", "b"
 			setNode(s, "m0", k3s.EtcdIsVoterCondition, corev1.ConditionFalse)
 		}, delete: "m0"},
@@ -154,7 +153,7 @@ func TestDecide_RemovesAServerOnlyWhenEtcdKeepsItsQuorum(t *testing.T) {
 	for _, tc := range cases {
 		t.Run(tc.name, func(t *testing.T) {
 			s := testScope(3)
-			s.ControlPlane.Spec.Replicas = ptr.To(int32(1))
+			s.ControlPlane.Spec.Replicas = new(int32(1))
 			if tc.change != nil {
 				tc.change(s)
 			}
@@ -208,13 +207,13 @@ func waitMessages(p plan) string {
 
 func TestDecide_RequeuesWhileTheTemplateIsMissing(t *testing.T) {
 	s := testScope(0)
-	s.ControlPlane.Spec.Replicas, s.Template = ptr.To(int32(1)), nil
+	s.ControlPlane.Spec.Replicas, s.Template = new(int32(1)), nil
 	p := decide(s)
 	assert.Nil(t, p.create)
 	assert.Equal(t, slowPoll, p.requeueAfter)
 
 	s = testScope(3)
-	s.ControlPlane.Spec.Remediation.RetryPeriodSeconds, s.Template = ptr.To[int32](600), nil
+	s.ControlPlane.Spec.Remediation.RetryPeriodSeconds, s.Template = new(int32(600)), nil
 	kill(s, "m1").Annotations[controlplanev1.RemediationForAnnotation] = remediationRecord("x", time.Minute, 0)
 	assert.Equal(t, slowPoll, decide(s).requeueAfter, "a longer retry period does not delay the poll")
 }
@@ -245,7 +244,7 @@ func TestDecide_RequeuesAfterCredentialErrors(t *testing.T) {
 
 func TestDecide_SpreadsServersOverFailureDomains(t *testing.T) {
 	domain := func(name string, servers bool) clusterv1.FailureDomain {
-		return clusterv1.FailureDomain{Name: name, ControlPlane: ptr.To(servers)}
+		return clusterv1.FailureDomain{Name: name, ControlPlane: new(servers)}
 	}
 	cases := []struct {
 		name    string
@@ -271,7 +270,7 @@ func TestDecide_SpreadsServersOverFailureDomains(t *testing.T) {
 	for _, tc := range cases {
 		t.Run(tc.name, func(t *testing.T) {
 			s := testScope(len(tc.servers))
-			s.ControlPlane.Spec.Replicas = ptr.To[int32](5)
+			s.ControlPlane.Spec.Replicas = new(int32(5))
 			s.Cluster.Status.FailureDomains = tc.domains
 			for i, name := range tc.servers {
 				s.Machines[fmt.Sprintf("m%d", i)].Spec.FailureDomain = name
@@ -334,7 +333,7 @@ func TestDecide_RollsOutWithinMaxSurge(t *testing.T) {
 		{name: "no deletion for a replacement that never started", servers: 4, surge: 1, change: func(s *scope) {
 			neverJoined(s, "m3")
 			markUnhealthy(s, "m3")
-			s.ControlPlane.Spec.Remediation.MaxRetry = ptr.To[int32](0)
+			s.ControlPlane.Spec.Remediation.MaxRetry = new(int32(0))
 			s.Machines["m3"].Annotations[controlplanev1.RemediationForAnnotation] = remediationRecord("x", time.Minute, 0)
 		}},
 		{name: "no change when all servers are up to date", servers: 3, surge: 1, change: func(s *scope) { s.Machines["m0"].Spec.Version = testVersion }},
@@ -342,8 +341,8 @@ func TestDecide_RollsOutWithinMaxSurge(t *testing.T) {
 	for _, tc := range cases {
 		t.Run(tc.name, func(t *testing.T) {
 			s := testScope(tc.servers)
-			s.ControlPlane.Spec.Replicas = ptr.To[int32](3)
-			s.ControlPlane.Spec.Rollout.Strategy.RollingUpdate.MaxSurge = ptr.To(intstr.FromInt(tc.surge))
+			s.ControlPlane.Spec.Replicas = new(int32(3))
+			s.ControlPlane.Spec.Rollout.Strategy.RollingUpdate.MaxSurge = new(intstr.FromInt(tc.surge))
 			s.Machines["m0"].Spec.Version = "v1.35.1+k3s1"
 			if tc.change != nil {
 				tc.change(s)
@@ -372,7 +371,7 @@ func reboot(s *scope, name string, ago time.Duration) {
 
 func TestDecide_DeletesNeverReadyServerFirstWhenTheSpecIsCorrected(t *testing.T) {
 	s := testScope(4)
-	s.ControlPlane.Spec.Replicas = ptr.To[int32](3)
+	s.ControlPlane.Spec.Replicas = new(int32(3))
 	s.ControlPlane.Spec.Version = "v1.36.4+k3s1"
 	setNode(s, "m3", corev1.NodeReady, corev1.ConditionFalse)
 	p := decide(s)

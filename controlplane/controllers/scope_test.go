@@ -12,7 +12,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	clocktesting "k8s.io/utils/clock/testing"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/collections"
 
@@ -44,13 +43,13 @@ func testScope(servers int) *scope {
 				},
 			},
 			Status: clusterv1.ClusterStatus{
-				Initialization: clusterv1.ClusterInitializationStatus{InfrastructureProvisioned: ptr.To(true)},
+				Initialization: clusterv1.ClusterInitializationStatus{InfrastructureProvisioned: new(true)},
 			},
 		},
 		ControlPlane: &controlplanev1.KThreesControlPlane{
 			ObjectMeta: metav1.ObjectMeta{Name: "cp", Namespace: "ns", UID: types.UID("cp-uid")},
 			Spec: controlplanev1.KThreesControlPlaneSpec{
-				Replicas: ptr.To(int32(servers)), //nolint:gosec // a handful
+				Replicas: new(int32(servers)), //nolint:gosec // a handful
 				Version:  testVersion,
 				MachineTemplate: controlplanev1.KThreesControlPlaneMachineTemplate{
 					Spec: controlplanev1.KThreesControlPlaneMachineTemplateSpec{
@@ -91,7 +90,7 @@ func addServer(s *scope, name string) *clusterv1.Machine {
 		},
 		Spec: clusterv1.MachineSpec{
 			ClusterName: "c1", Version: testVersion, ProviderID: "sandbox:///" + name,
-			Bootstrap: clusterv1.Bootstrap{DataSecretName: ptr.To(name)},
+			Bootstrap: clusterv1.Bootstrap{DataSecretName: new(name)},
 		},
 		Status: clusterv1.MachineStatus{
 			NodeRef:  clusterv1.MachineNodeReference{Name: name},
@@ -133,7 +132,7 @@ func loseStatus(s *scope) {
 // newFirstServer returns the scope of a control plane whose first server, m0, is booting to initialize the cluster.
 func newFirstServer(replicas int) *scope {
 	s := testScope(1)
-	s.ControlPlane.Spec.Replicas = ptr.To(int32(replicas)) //nolint:gosec // a handful
+	s.ControlPlane.Spec.Replicas = new(int32(replicas)) //nolint:gosec // a handful
 	setAnnotation(s, controlplanev1.InitializedAnnotation, `{"machine":"m0"}`)
 	neverJoined(s, "m0")
 	booting := &bootingError{state: initialization.State{Machine: "m0"}}
@@ -151,7 +150,7 @@ func withoutData(machine *clusterv1.Machine) *clusterv1.Machine {
 // markDeleting marks a Machine as deleted, drained and waiting for the pre-terminate hook.
 func markDeleting(s *scope, name string) *clusterv1.Machine {
 	machine := s.Machines[name]
-	machine.DeletionTimestamp = ptr.To(metav1.NewTime(testTime))
+	machine.DeletionTimestamp = new(metav1.NewTime(testTime))
 	machine.Status.Conditions = []metav1.Condition{{
 		Type: clusterv1.MachineDeletingCondition, Status: metav1.ConditionTrue,
 		Reason: clusterv1.MachineDeletingWaitingForPreTerminateHookReason,

@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/yaml"
 
@@ -64,7 +63,7 @@ func TestSnapshotsCondition_ReportsTheLastUsableSnapshot(t *testing.T) {
 		}}, no, controlplanev1.SnapshotOverdueReason, "0 * * * *"},
 		{"unreachable", []func(*scope){snapshots(snapshotAged("a", onDisk, 25*time.Hour)), func(s *scope) { s.workload.NodesErr = errors.New("down") }}, unknown, controlplanev1.ConnectionDownReason, "a, taken at"},
 		{"disabled", []func(*scope){func(s *scope) {
-			s.ControlPlane.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.Disabled = ptr.To(true)
+			s.ControlPlane.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.Disabled = new(true)
 		}}, yes, clusterv1.UpToDateReason, "no scheduled snapshots"},
 		{"external datastore", []func(*scope){useDatabase}, yes, clusterv1.UpToDateReason, "no scheduled snapshots"},
 		{"not started", []func(*scope){func(s *scope) { *s = *newFirstServer(3) }}, unknown, controlplanev1.NotInitializedReason, "first server"},
@@ -109,9 +108,9 @@ func TestSnapshotsCondition_ReportsUnusableSettingsAndBlocksNothing(t *testing.T
 
 			s := testScope(3)
 			setServerConfig(t, s, serverConfig)
-			s.ControlPlane.Spec.Replicas = ptr.To[int32](5)
+			s.ControlPlane.Spec.Replicas = new(int32(5))
 			assert.NotNil(t, decide(s).create, "scales up")
-			s.ControlPlane.Spec.Replicas = ptr.To[int32](3)
+			s.ControlPlane.Spec.Replicas = new(int32(3))
 			markUnhealthy(s, "m1")
 			assert.NotNil(t, decide(s).remediate, "remediates")
 		})

@@ -7,7 +7,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -60,7 +59,7 @@ func TestWriteStatus_NeverMixesTwoStatuses(t *testing.T) {
 	f := newFixture(t)
 	replicas := func(count int32) controlplanev1.KThreesControlPlaneStatus {
 		status := *f.controlPlane.Status.DeepCopy()
-		status.Replicas = ptr.To(count)
+		status.Replicas = new(count)
 		status.Versions = []clusterv1.StatusVersion{{Version: "v1.35.1+k3s1", Replicas: count}}
 		return status
 	}

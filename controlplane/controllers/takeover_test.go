@@ -9,7 +9,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/test/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -37,7 +36,7 @@ func TestGroupList_RecognizesTheServersOfADeletedControlPlane(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := testScope(1)
 			s.Machines["m0"].Labels = tc.labels
-			s.ControlPlane.DeletionTimestamp = ptr.To(metav1.NewTime(testTime))
+			s.ControlPlane.DeletionTimestamp = new(metav1.NewTime(testTime))
 			metav1.SetMetaDataLabel(&s.Machines["m0"].ObjectMeta, clusterv1.ClusterNameLabel, s.Cluster.Name)
 			metav1.SetMetaDataLabel(&s.Machines["m0"].ObjectMeta, clusterv1.MachineControlPlaneLabel, "")
 			scheme := runtime.NewScheme()

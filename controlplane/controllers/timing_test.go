@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clocktesting "k8s.io/utils/clock/testing"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
@@ -34,7 +33,7 @@ func TestReconcile_KeepsConditionsForTheConfiguredGracePeriod(t *testing.T) {
 	clock := clocktesting.NewFakePassiveClock(time.Now())
 	f.Clock, f.RemoteConditionsGracePeriod = clock, 20*time.Minute
 	f.run(t, 2)
-	f.controlPlane.Status.Initialization.ControlPlaneInitialized = ptr.To(true)
+	f.controlPlane.Status.Initialization.ControlPlaneInitialized = new(true)
 	conditions.Set(f.controlPlane, metav1.Condition{Type: controlplanev1.AvailableCondition, Status: metav1.ConditionTrue, Reason: clusterv1.AvailableReason})
 	require.NoError(t, env.Client.Status().Update(t.Context(), f.controlPlane))
 

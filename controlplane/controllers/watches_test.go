@@ -9,7 +9,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/fields"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -36,7 +35,7 @@ func (f *fixture) startManager(t *testing.T) {
 	f.Client, f.APIReader = mgr.GetClient(), mgr.GetAPIReader()
 	f.WatchFilterValue = "another"
 	// Before controller-runtime 0.25, the priority queue may hang on shutdown (controller-runtime issue 3538).
-	require.NoError(t, f.SetupWithManager(ctx, mgr, controller.Options{SkipNameValidation: ptr.To(true), UsePriorityQueue: ptr.To(false)}))
+	require.NoError(t, f.SetupWithManager(ctx, mgr, controller.Options{SkipNameValidation: new(true), UsePriorityQueue: new(false)}))
 	f.WatchFilterValue = ""
 	done := make(chan error, 1)
 	go func() { done <- mgr.Start(ctx) }()

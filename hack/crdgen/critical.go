@@ -112,7 +112,7 @@ func (s servers) hasOwnServiceCIDR() string {
 // isSet returns a CEL expression that is true if the field at path and all its parents are set.
 func isSet(object, path string) string {
 	var tests []string
-	for _, name := range strings.Split(strings.TrimPrefix(path, "."), ".") {
+	for name := range strings.SplitSeq(strings.TrimPrefix(path, "."), ".") {
 		object += "." + name
 		tests = append(tests, "has("+object+")")
 	}

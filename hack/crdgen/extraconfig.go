@@ -4,7 +4,6 @@ import (
 	"maps"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	"k8s.io/utils/ptr"
 )
 
 // forbiddenKey describes a key that is forbidden in extraConfig. The message gives the reason and the alternative.
@@ -29,7 +28,7 @@ func forbidKeys(schema *apiextensionsv1.JSONSchemaProps) {
 // false, which the API server evaluates only if the key is present.
 func withForbiddenKeys(extra apiextensionsv1.JSONSchemaProps, parent string) apiextensionsv1.JSONSchemaProps {
 	extra.AdditionalProperties = nil
-	extra.XPreserveUnknownFields = ptr.To(true)
+	extra.XPreserveUnknownFields = new(true)
 	extra.Properties = map[string]apiextensionsv1.JSONSchemaProps{}
 	maps.Copy(extra.Properties, visibleKeys(parent))
 	for key, refused := range forbiddenKeys(parent) {

@@ -4,7 +4,6 @@ import (
 	"fmt"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	"k8s.io/utils/ptr"
 
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
@@ -87,7 +86,7 @@ func visibleKeys(parent string) map[string]apiextensionsv1.JSONSchemaProps {
 
 // schemaOf returns the schema of a setting's value. The size limits exist only to bound the estimated cost of CEL rules.
 func schemaOf(kind k3s.Type) apiextensionsv1.JSONSchemaProps {
-	text := apiextensionsv1.JSONSchemaProps{Type: "string", MaxLength: ptr.To[int64](4096)}
+	text := apiextensionsv1.JSONSchemaProps{Type: "string", MaxLength: new(int64(4096))}
 	switch kind {
 	case k3s.Bool:
 		return apiextensionsv1.JSONSchemaProps{Type: "boolean"}
@@ -96,7 +95,7 @@ func schemaOf(kind k3s.Type) apiextensionsv1.JSONSchemaProps {
 	case k3s.List:
 		return apiextensionsv1.JSONSchemaProps{
 			Type:     "array",
-			MaxItems: ptr.To[int64](256),
+			MaxItems: new(int64(256)),
 			Items:    &apiextensionsv1.JSONSchemaPropsOrArray{Schema: &text},
 		}
 	default:

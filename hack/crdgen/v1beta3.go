@@ -7,7 +7,6 @@ import (
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/utils/ptr"
 
 	"github.com/capk3s/capk3s/internal/legacy/v1beta3"
 )
@@ -18,7 +17,7 @@ func v1beta3Of(group, kind string, storage map[string]any) (map[string]any, erro
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(storage, version); err != nil {
 		return nil, err
 	}
-	version.DeprecationWarning = ptr.To(fmt.Sprintf("%s/%s %s is deprecated; use %s", group, v1beta3.Version, kind, version.Name))
+	version.DeprecationWarning = new(fmt.Sprintf("%s/%s %s is deprecated; use %s", group, v1beta3.Version, kind, version.Name))
 	schema := version.Schema.OpenAPIV3Schema
 	relax("", "", schema)
 	schema.Description = fmt.Sprintf("%s in the API of v0.1.0. Deprecated: use %s, which describes the fields.", kind, version.Name)
@@ -42,9 +41,9 @@ func relax(parent, name string, schema *apiextensionsv1.JSONSchemaProps) {
 	switch {
 	case name == "files":
 		// The list type replaces the rule against duplicate paths. Several field managers can share these lists.
-		schema.XListType, schema.XListMapKeys, schema.XValidations = ptr.To("map"), []string{"path"}, nil
+		schema.XListType, schema.XListMapKeys, schema.XValidations = new("map"), []string{"path"}, nil
 	case name == "tlsSan" || name == "disableComponents":
-		schema.XListType = ptr.To("set")
+		schema.XListType = new("set")
 	case name == "extraConfig" && parent == "agentConfig":
 		for _, key := range v1beta3.LaterServerKeys {
 			delete(schema.Properties, key)
@@ -79,7 +78,7 @@ func declareForeign(schema *apiextensionsv1.JSONSchemaProps, path []string, open
 	}
 	property.Type = openAPIType
 	if openAPIType == "object" {
-		property.XPreserveUnknownFields = ptr.To(true)
+		property.XPreserveUnknownFields = new(true)
 	}
 	property.XValidations = apiextensionsv1.ValidationRules{{Rule: "false", Message: v1beta3.ForeignAdvice}}
 	schema.Properties[path[0]] = property

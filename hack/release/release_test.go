@@ -135,7 +135,7 @@ func TestBuild_ChecksumsMatchTheFiles(t *testing.T) {
 	files, err := Build(options)
 	require.NoError(t, err)
 	listed := map[string]string{}
-	for _, line := range strings.Split(strings.TrimSpace(string(files[ChecksumsFile])), "\n") {
+	for line := range strings.SplitSeq(strings.TrimSpace(string(files[ChecksumsFile])), "\n") {
 		sum, name, found := strings.Cut(line, "  ")
 		require.True(t, found, line)
 		listed[name] = sum

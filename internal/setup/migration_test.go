@@ -21,7 +21,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/yaml"
 	toolscache "k8s.io/client-go/tools/cache"
-	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -44,7 +43,7 @@ func TestManager_ConvertsAndMigratesObjectsOfOlderVersions(t *testing.T) {
 	for _, object := range objects {
 		require.NoError(t, env.Client.Create(ctx, object), object.GetName())
 	}
-	storeIn(t, bootstrapv1.GroupVersion.Version, ptr.To(fmt.Sprintf("https://127.0.0.1:%d/convert", port)))
+	storeIn(t, bootstrapv1.GroupVersion.Version, new(fmt.Sprintf("https://127.0.0.1:%d/convert", port)))
 	current := func(object *unstructured.Unstructured) error {
 		read := &unstructured.Unstructured{}
 		read.SetGroupVersionKind(object.GroupVersionKind().GroupKind().WithVersion(bootstrapv1.GroupVersion.Version))

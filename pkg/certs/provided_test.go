@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -25,7 +24,7 @@ func TestReconcile_UsesTheUsersSet(t *testing.T) {
 		"of the type of TLS":    {func(s *corev1.Secret) { s.Type = corev1.SecretTypeTLS }, false},
 		"owned by cert-manager's": {func(s *corev1.Secret) {
 			s.OwnerReferences = []metav1.OwnerReference{{
-				APIVersion: "cert-manager.io/v1", Kind: "Certificate", Name: "x", UID: "1", Controller: ptr.To(true),
+				APIVersion: "cert-manager.io/v1", Kind: "Certificate", Name: "x", UID: "1", Controller: new(true),
 			}}
 		}, true},
 	} {
@@ -93,7 +92,7 @@ func TestReconcile_LeavesAForeignSecretByteForByte(t *testing.T) {
 		"controlled": func(s *corev1.Secret) {
 			s.Type = corev1.SecretTypeOpaque
 			s.OwnerReferences = []metav1.OwnerReference{{
-				APIVersion: "kamaji.clastix.io/v1alpha1", Kind: "TenantControlPlane", Name: "tcp", UID: "1", Controller: ptr.To(true),
+				APIVersion: "kamaji.clastix.io/v1alpha1", Kind: "TenantControlPlane", Name: "tcp", UID: "1", Controller: new(true),
 			}}
 		},
 		"stripped of its owner by a restore":                   func(s *corev1.Secret) { s.Type = corev1.SecretTypeOpaque },

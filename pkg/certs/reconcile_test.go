@@ -15,7 +15,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -220,7 +219,7 @@ func TestReconcile_RestoresCAsFromARunningServer(t *testing.T) {
 	require.Equal(t, set.Fingerprints(), got.Fingerprints())
 	require.Equal(t, account.Cert, f.read(t, "c-sa").Data["tls.crt"])
 	require.Contains(t, f.read(t, "c-ca").Labels, controlplanev1.ManagedLabel)
-	require.True(t, metav1.IsControlledBy(ptr.To(*f.read(t, "c-ca")), f.ControlPlane))
+	require.True(t, metav1.IsControlledBy(new(*f.read(t, "c-ca")), f.ControlPlane))
 
 	f.cached.Reset()
 	_, err = f.reconcile()
@@ -261,7 +260,7 @@ func TestReconcile_TakesOverFromAKThreesConfigAndAStaleOwner(t *testing.T) {
 	require.NoError(t, env.Client.Update(context.Background(), stale))
 	config := f.read(t, "c-cca")
 	config.OwnerReferences = []metav1.OwnerReference{{
-		APIVersion: "bootstrap.cluster.x-k8s.io/v1beta1", Kind: "KThreesConfig", Name: "m", UID: "1", Controller: ptr.To(true),
+		APIVersion: "bootstrap.cluster.x-k8s.io/v1beta1", Kind: "KThreesConfig", Name: "m", UID: "1", Controller: new(true),
 	}}
 	require.NoError(t, env.Client.Update(context.Background(), config))
 
@@ -279,7 +278,7 @@ func TestReconcile_ReturnsTheSetWhileASecretIsContested(t *testing.T) {
 	for range 2 {
 		taken := f.read(t, "c-ca")
 		taken.Annotations = nil
-		taken.OwnerReferences = []metav1.OwnerReference{{APIVersion: "example.org/v1", Kind: "Vault", Name: "v", UID: "1", Controller: ptr.To(true)}}
+		taken.OwnerReferences = []metav1.OwnerReference{{APIVersion: "example.org/v1", Kind: "Vault", Name: "v", UID: "1", Controller: new(true)}}
 		require.NoError(t, env.Client.Update(context.Background(), taken))
 		f.cached.Reset()
 		set, err := f.reconcile()

@@ -10,7 +10,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/events"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -61,7 +60,7 @@ func (f *fixture) read(t *testing.T) *corev1.Secret {
 
 func foreignController(secret *corev1.Secret) {
 	secret.OwnerReferences = []metav1.OwnerReference{{
-		APIVersion: "external-secrets.io/v1", Kind: "ExternalSecret", Name: "es", UID: "es-uid", Controller: ptr.To(true),
+		APIVersion: "external-secrets.io/v1", Kind: "ExternalSecret", Name: "es", UID: "es-uid", Controller: new(true),
 	}}
 }
 
@@ -263,7 +262,7 @@ func TestMayGenerate(t *testing.T) {
 			f.annotate(t, clusterv1.PausedAnnotation, "")
 		}, "paused"},
 		"control plane initialized": {func(t *testing.T, f *fixture) {
-			f.Cluster.Status.Initialization.ControlPlaneInitialized = ptr.To(true)
+			f.Cluster.Status.Initialization.ControlPlaneInitialized = new(true)
 			require.NoError(t, env.Client.Status().Update(context.Background(), f.Cluster))
 			f.Cluster.Status = clusterv1.ClusterStatus{}
 		}, "already initialized"},
@@ -278,7 +277,7 @@ func TestMayGenerate(t *testing.T) {
 		}, ""},
 		"a machine with data": {func(t *testing.T, f *fixture) {
 			env.Create(t, envtest.Machine(f.Cluster, "m", func(m *clusterv1.Machine) {
-				m.Spec.Bootstrap.DataSecretName = ptr.To("m")
+				m.Spec.Bootstrap.DataSecretName = new("m")
 			}))
 		}, "Machine m has bootstrap data"},
 		"the Cluster now names another control plane": {func(t *testing.T, f *fixture) {

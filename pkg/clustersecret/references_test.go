@@ -9,7 +9,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/cluster-api/util"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -20,7 +19,7 @@ var ours = Reference(&controlplanev1.KThreesControlPlane{ObjectMeta: metav1.Obje
 func ref(apiVersion, kind, name, uid string, controller bool) metav1.OwnerReference {
 	r := metav1.OwnerReference{APIVersion: apiVersion, Kind: kind, Name: name, UID: types.UID(uid)}
 	if controller {
-		r.Controller = ptr.To(true)
+		r.Controller = new(true)
 	}
 	return r
 }
@@ -28,7 +27,7 @@ func ref(apiVersion, kind, name, uid string, controller bool) metav1.OwnerRefere
 func TestReference_IsCompleteForATypedObjectWithoutTypeMeta(t *testing.T) {
 	require.Equal(t, metav1.OwnerReference{
 		APIVersion: "controlplane.cluster.x-k8s.io/v1beta4", Kind: "KThreesControlPlane", Name: "cp", UID: "live",
-		Controller: ptr.To(true), BlockOwnerDeletion: ptr.To(true),
+		Controller: new(true), BlockOwnerDeletion: new(true),
 	}, ours)
 }
 

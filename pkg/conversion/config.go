@@ -46,7 +46,7 @@ func specFromV1Beta2(old *bootstrapv1beta2.KThreesConfigSpec) bootstrapv1.KThree
 		spec.Compatibility = bootstrapv1.ClusterAPIK3sCompatibility
 	}
 	if old.AgentConfig.AirGapped {
-		spec.Install.AirGapped = ptr.To(true)
+		spec.Install.AirGapped = new(true)
 		spec.Install.ScriptPath = old.AgentConfig.AirGappedInstallScriptPath
 	}
 	provider := ptr.Deref(old.ServerConfig.CloudProviderName, externalCloudProvider)
@@ -106,7 +106,7 @@ func specToV1Beta2(spec *bootstrapv1.KThreesConfigSpec) bootstrapv1beta2.KThrees
 				DisableComponents:         server.DisableComponents,
 			},
 			DisableCloudController: server.DisableCloudController,
-			CloudProviderName:      ptr.To(agent.CloudProvider),
+			CloudProviderName:      new(agent.CloudProvider),
 			SystemDefaultRegistry:  server.SystemDefaultRegistry,
 		},
 		AgentConfig: bootstrapv1beta2.AgentConfig{
@@ -151,8 +151,8 @@ func specFromV1Beta1(old *bootstrapv1beta1.KThreesConfigSpec) bootstrapv1.KThree
 		AgentConfig:  bootstrapv1beta2.AgentConfig{AgentConfig: old.AgentConfig},
 	}
 	if old.ServerConfig.DisableExternalCloudProvider {
-		newer.ServerConfig.CloudProviderName = ptr.To("")
-		newer.ServerConfig.DisableCloudController = ptr.To(false)
+		newer.ServerConfig.CloudProviderName = new("")
+		newer.ServerConfig.DisableCloudController = new(false)
 	}
 	return specFromV1Beta2(&newer)
 }
@@ -226,7 +226,7 @@ func listFrom(text string) []string {
 		return nil
 	}
 	var list []string
-	for _, item := range strings.Split(text, ",") {
+	for item := range strings.SplitSeq(text, ",") {
 		list = append(list, strings.TrimSpace(item))
 	}
 	return list

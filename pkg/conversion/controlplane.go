@@ -7,7 +7,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	controlplanev1beta1 "github.com/capk3s/capk3s/controlplane/api/v1beta1"
@@ -169,7 +168,7 @@ func referenceTo(reference clusterv1.ContractVersionedObjectReference) corev1.Ob
 func secondsFrom(text string) *int32 {
 	duration, err := time.ParseDuration(text)
 	if seconds := duration / time.Second; err == nil && seconds >= 0 && seconds <= math.MaxInt32 {
-		return ptr.To(int32(seconds))
+		return new(int32(seconds))
 	}
 	return nil
 }

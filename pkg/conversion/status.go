@@ -44,14 +44,14 @@ func controlPlaneStatusFrom(old *controlplanev1beta2.KThreesControlPlaneStatus) 
 		ObservedGeneration: old.ObservedGeneration,
 	}
 	if old.Replicas != nil {
-		status.AvailableReplicas = ptr.To(max(0, *old.Replicas-ptr.Deref(old.UnavailableReplicas, 0)))
+		status.AvailableReplicas = new(max(0, *old.Replicas-ptr.Deref(old.UnavailableReplicas, 0)))
 	}
 	if old.Version != "" {
 		status.Versions = []clusterv1.StatusVersion{{Version: old.Version, Replicas: max(0, ptr.Deref(old.Replicas, 0))}}
 	}
 	if last := old.LastRemediation; last != nil {
 		status.LastRemediation = controlplanev1.LastRemediationStatus{
-			Machine: last.Machine, Time: last.Timestamp, RetryCount: ptr.To(last.RetryCount),
+			Machine: last.Machine, Time: last.Timestamp, RetryCount: new(last.RetryCount),
 		}
 	}
 	return status
@@ -69,7 +69,7 @@ func controlPlaneStatusTo(status *controlplanev1.KThreesControlPlaneStatus) cont
 	}
 	old.Ready = old.Initialized && ptr.Deref(status.ReadyReplicas, 0) > 0
 	if status.Replicas != nil && status.AvailableReplicas != nil {
-		old.UnavailableReplicas = ptr.To(max(0, *status.Replicas-*status.AvailableReplicas))
+		old.UnavailableReplicas = new(max(0, *status.Replicas-*status.AvailableReplicas))
 	}
 	if last := status.LastRemediation; last != (controlplanev1.LastRemediationStatus{}) {
 		old.LastRemediation = &controlplanev1beta1.LastRemediation{

@@ -9,7 +9,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/events"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/capk3s/capk3s/controlplane/api/v1beta3" //nolint:staticcheck // The package under test takes these types.
@@ -67,7 +66,7 @@ func TestKeeper_ReportsRefusalsAsError(t *testing.T) {
 	assert.Equal(t, v1beta3.ForeignSecretReason, refused.Reason)
 	assert.Nil(t, IsContested(err))
 
-	k.Cluster.Spec.Paused = ptr.To(true)
+	k.Cluster.Spec.Paused = new(true)
 	require.NoError(t, env.Client.Update(t.Context(), k.Cluster))
 	require.ErrorContains(t, k.MayGenerate(t.Context()), "paused")
 
@@ -96,7 +95,7 @@ func TestInherit_ReportsAContestedSecretForTenMinutes(t *testing.T) {
 	env.Create(t, secret)
 	takeAndInherit := func() error {
 		require.NoError(t, env.Client.Get(t.Context(), client.ObjectKeyFromObject(secret), secret))
-		secret.OwnerReferences = []metav1.OwnerReference{{APIVersion: "example.com/v1", Kind: "Sync", Name: "x", UID: "x", Controller: ptr.To(true)}}
+		secret.OwnerReferences = []metav1.OwnerReference{{APIVersion: "example.com/v1", Kind: "Sync", Name: "x", UID: "x", Controller: new(true)}}
 		require.NoError(t, env.Client.Update(t.Context(), secret))
 		kept, err := k.Inherit(t.Context(), secret)
 		require.NotNil(t, kept)

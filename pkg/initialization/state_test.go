@@ -6,7 +6,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/collections"
 
@@ -57,7 +56,7 @@ func worker(name string) func(*initialization.Facts) {
 func machine(name string, isNew bool, labels map[string]string) func(*initialization.Facts) {
 	m := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: labels}}
 	if !isNew {
-		m.Spec.Bootstrap.DataSecretName = ptr.To(name)
+		m.Spec.Bootstrap.DataSecretName = new(name)
 	}
 	return func(f *initialization.Facts) { f.Machines.Insert(m) }
 }
@@ -65,7 +64,7 @@ func machine(name string, isNew bool, labels map[string]string) func(*initializa
 // late sets the Node reference of a Machine that is being deleted.
 func late(name string) func(*initialization.Facts) {
 	return func(f *initialization.Facts) {
-		f.Machines[name].DeletionTimestamp = ptr.To(metav1.Now())
+		f.Machines[name].DeletionTimestamp = new(metav1.Now())
 		f.Machines[name].Status.NodeRef = clusterv1.MachineNodeReference{Name: name}
 	}
 }
@@ -73,9 +72,9 @@ func late(name string) func(*initialization.Facts) {
 func TestOf(t *testing.T) {
 	type changes = []func(*initialization.Facts)
 	status := func(f *initialization.Facts) {
-		f.ControlPlane.Status.Initialization.ControlPlaneInitialized = ptr.To(true)
+		f.ControlPlane.Status.Initialization.ControlPlaneInitialized = new(true)
 	}
-	clusterStatus := func(f *initialization.Facts) { f.Cluster.Status.Initialization.ControlPlaneInitialized = ptr.To(true) }
+	clusterStatus := func(f *initialization.Facts) { f.Cluster.Status.Initialization.ControlPlaneInitialized = new(true) }
 	for name, tc := range map[string]struct {
 		facts   changes
 		phase   initialization.Phase

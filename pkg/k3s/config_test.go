@@ -6,7 +6,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/yaml"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
@@ -31,8 +30,8 @@ func TestServerConfig_JoiningServer(t *testing.T) {
 		ServerConfig: bootstrapv1.ServerConfig{
 			TLSSan:                 []string{"other", "cp.example.com"},
 			HTTPSListenPort:        7443,
-			DisableCloudController: ptr.To(false),
-			FlannelIPv6Masq:        ptr.To(true),
+			DisableCloudController: new(false),
+			FlannelIPv6Masq:        new(true),
 			KubeAPIServerArg:       []string{"v=4"},
 			ExtraConfig: extra(map[string]string{
 				"pause-image": `"server's"`, "service-node-port-range": `"30000-31000"`, "etcd-snapshot-retention": `"7"`, "unknown-flag": `1.50`,
@@ -174,7 +173,7 @@ func TestExtraConfig_RejectsSettingAlsoSetByItsField(t *testing.T) {
 	server.Secret = Config{"etcd-s3-access-key": "b"}
 	_, err = ServerConfig(server, spec)
 	require.EqualError(t, err, "serverConfig.extraConfig: etcd-s3-access-key is also set by its dedicated field: remove one of the two")
-	spec.AgentConfig.WithNodeID = ptr.To(true)
+	spec.AgentConfig.WithNodeID = new(true)
 	_, err = AgentConfig(agent, spec)
 	require.EqualError(t, err, "agentConfig.extraConfig: with-node-id is also set by its dedicated field: remove one of the two")
 }
@@ -256,8 +255,8 @@ func TestProfileCIS(t *testing.T) {
 
 func TestProfileCIS_SpecOverridesTheProfile(t *testing.T) {
 	spec := &bootstrapv1.KThreesConfigSpec{Profile: bootstrapv1.ProfileCIS}
-	spec.ServerConfig.SecretsEncryption = ptr.To(false)
-	spec.AgentConfig.ProtectKernelDefaults = ptr.To(false)
+	spec.ServerConfig.SecretsEncryption = new(false)
+	spec.AgentConfig.ProtectKernelDefaults = new(false)
 	spec.AgentConfig.KubeletArgs = []string{"streaming-connection-idle-timeout=1h"}
 	c, err := ServerConfig(Server{Endpoint: testEndpoint, Token: "t"}, spec)
 	require.NoError(t, err)
@@ -267,7 +266,7 @@ func TestProfileCIS_SpecOverridesTheProfile(t *testing.T) {
 }
 
 func everySetting() *bootstrapv1.KThreesConfigSpec {
-	yes, list := ptr.To(true), []string{"mine:NoExecute"}
+	yes, list := new(true), []string{"mine:NoExecute"}
 	spec := &bootstrapv1.KThreesConfigSpec{
 		ServerConfig: bootstrapv1.ServerConfig{
 			KubeAPIServerArg: list, KubeControllerManagerArgs: list, KubeSchedulerArgs: list, EtcdArgs: list, TLSSan: list,

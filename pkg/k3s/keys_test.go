@@ -50,8 +50,8 @@ var withoutKey = []string{
 // Every field of the API belongs to exactly the settings that name it, and every owner is a field.
 func TestKeys_OwnersAreTheFieldsOfTheAPI(t *testing.T) {
 	fields := map[string]bool{}
-	addFields(fields, "serverConfig.", reflect.TypeOf(bootstrapv1.ServerConfig{}))
-	addFields(fields, "agentConfig.", reflect.TypeOf(bootstrapv1.AgentConfig{}))
+	addFields(fields, "serverConfig.", reflect.TypeFor[bootstrapv1.ServerConfig]())
+	addFields(fields, "agentConfig.", reflect.TypeFor[bootstrapv1.AgentConfig]())
 	for _, key := range keys {
 		if key.Owner == "" || key.OperatorOwned() {
 			continue
@@ -67,15 +67,14 @@ func TestKeys_OwnersAreTheFieldsOfTheAPI(t *testing.T) {
 // addFields collects the fields of a struct by their path in the API. A group of fields counts only if a setting names
 // it, as etcd-s3 does.
 func addFields(fields map[string]bool, prefix string, structure reflect.Type) {
-	for i := range structure.NumField() {
-		field := structure.Field(i)
+	for field := range structure.Fields() {
 		name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
 		path := prefix + name
 		switch field.Type {
-		case reflect.TypeOf(bootstrapv1.ExtraConfig{}):
-		case reflect.TypeOf(bootstrapv1.EtcdSnapshotsSpec{}), reflect.TypeOf(bootstrapv1.DatastoreSpec{}):
+		case reflect.TypeFor[bootstrapv1.ExtraConfig]():
+		case reflect.TypeFor[bootstrapv1.EtcdSnapshotsSpec](), reflect.TypeFor[bootstrapv1.DatastoreSpec]():
 			addFields(fields, path+".", field.Type)
-		case reflect.TypeOf(bootstrapv1.SnapshotS3Spec{}):
+		case reflect.TypeFor[bootstrapv1.SnapshotS3Spec]():
 			fields[path] = false
 			addFields(fields, path+".", field.Type)
 		default:

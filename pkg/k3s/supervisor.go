@@ -372,8 +372,7 @@ func withoutAddresses(err error) error {
 	case errors.As(err, &network):
 		return fmt.Errorf("%s: %w", network.Op, network.Err)
 	}
-	var request *url.Error
-	if errors.As(err, &request) {
+	if request, ok := errors.AsType[*url.Error](err); ok {
 		return request.Err
 	}
 	return err

@@ -11,7 +11,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -45,7 +44,7 @@ func TestBackup_DuringARotationRestoresBothTokenPairsAndTheRecord(t *testing.T) 
 		b.lose(t)
 		if fromGit {
 			cluster := envtest.Cluster(b.cluster.Namespace, "c")
-			cluster.Spec.Paused = ptr.To(true)
+			cluster.Spec.Paused = new(true)
 			env.Create(t, cluster, envtest.ControlPlane(cluster))
 		}
 		r = b.restore(t)
@@ -144,7 +143,7 @@ func TestBackup_DuringAnInPlaceUpdateRestoresItsRecord(t *testing.T) {
 		b.lose(t)
 		if tc.exists {
 			cluster := envtest.Cluster(b.cluster.Namespace, "c")
-			cluster.Spec.Paused = ptr.To(true)
+			cluster.Spec.Paused = new(true)
 			env.Create(t, cluster, envtest.ControlPlane(cluster, func(cp *controlplanev1.KThreesControlPlane) { cp.Annotations = tc.annotations }))
 		}
 		r = b.restore(t)

@@ -19,7 +19,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -211,7 +210,7 @@ func TestBackup_DoesNotRestoreOverDifferentOrActiveClusters(t *testing.T) {
 			b.change(t, "c-token", func(secret *corev1.Secret) { secret.Data["value"] = []byte("another") })
 		}, "restore a newer backup"},
 		"a Cluster with another control plane": {func(t *testing.T, b *backupFixture) {
-			b.cluster.Spec.Paused, b.cluster.Spec.ControlPlaneRef.Name = ptr.To(true), "another"
+			b.cluster.Spec.Paused, b.cluster.Spec.ControlPlaneRef.Name = new(true), "another"
 			require.NoError(t, env.Client.Update(context.Background(), b.cluster))
 		}, "references KThreesControlPlane another"},
 		"an active cluster": {func(*testing.T, *backupFixture) {}, "is not paused"},
@@ -235,8 +234,8 @@ func TestBackup_CompletesAPausedClusterFromGit(t *testing.T) {
 	b := newBackupFixture(t)
 	b.lose(t)
 	saved := b.cluster.Spec
-	cluster := envtest.Cluster(b.cluster.Namespace, "c", func(c *clusterv1.Cluster) { c.Spec.Paused = ptr.To(true) })
-	controlPlane := envtest.ControlPlane(cluster, func(cp *controlplanev1.KThreesControlPlane) { cp.Spec.Replicas = ptr.To[int32](3) })
+	cluster := envtest.Cluster(b.cluster.Namespace, "c", func(c *clusterv1.Cluster) { c.Spec.Paused = new(true) })
+	controlPlane := envtest.ControlPlane(cluster, func(cp *controlplanev1.KThreesControlPlane) { cp.Spec.Replicas = new(int32(3)) })
 	// With a topology, the Cluster in Git has no references to its control plane and infrastructure.
 	cluster.Spec.ControlPlaneRef, cluster.Spec.ControlPlaneEndpoint = clusterv1.ContractVersionedObjectReference{}, clusterv1.APIEndpoint{}
 	env.Create(t, cluster, controlPlane)

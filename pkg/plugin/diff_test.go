@@ -12,7 +12,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/yaml"
 
@@ -160,10 +159,10 @@ func TestDiff_ListsReplacedWorkers(t *testing.T) {
 	assert.Contains(t, r.out, "\nMachine w0 would be replaced: Version "+older+", "+newer+" required.\n")
 	assert.NotContains(t, r.out, "other")
 
-	workers.Spec.Replicas = ptr.To[int32](3)
+	workers.Spec.Replicas = new(int32(3))
 	require.NoError(t, env.Client.Update(context.Background(), workers))
 	fewer := workers.DeepCopy()
-	fewer.Spec.Replicas = ptr.To[int32](2)
+	fewer.Spec.Replicas = new(int32(2))
 	write(fewer)
 	r = f.run(t, "diff", "c1", "-f", file)
 	assert.Equal(t, 1, r.code, r.err)
@@ -173,7 +172,7 @@ func TestDiff_ListsReplacedWorkers(t *testing.T) {
 func TestDiff_CountsDeletedMachines(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
-	f.controlPlane.Spec.Replicas = ptr.To[int32](3)
+	f.controlPlane.Spec.Replicas = new(int32(3))
 	require.NoError(t, env.Client.Update(context.Background(), f.controlPlane))
 	for replicas, deleted := range map[string]int{"replicas: 1": 2, "replicas: 3": 0, "replicas: 5": 0, "": 0} {
 		t.Run(replicas, func(t *testing.T) {

@@ -141,7 +141,7 @@ func (f *fixture) requireNoSecrets(t *testing.T, printed string) {
 	require.NoError(t, env.Client.List(context.Background(), list, client.InNamespace(f.cluster.Namespace)))
 	for _, secret := range list.Items {
 		for key, value := range secret.Data {
-			for _, line := range bytes.Split(value, []byte("\n")) {
+			for line := range bytes.SplitSeq(value, []byte("\n")) {
 				// Shorter lines are YAML and PEM keywords.
 				if len(line) >= 30 {
 					require.NotContainsf(t, printed, string(line), "a line of %s in Secret %s is printed", key, secret.Name)

@@ -10,7 +10,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -69,10 +68,10 @@ func (f *fleet) addHosted(t *testing.T, name string) *hostedFixture {
 func (h *hostedFixture) reportRolledOut(t *testing.T) {
 	t.Helper()
 	h.changeStatus(t, func(status *controlplanev1.KThreesHostedControlPlaneStatus) {
-		one, version := ptr.To[int32](1), h.hosted.Spec.Version
+		one, version := new(int32(1)), h.hosted.Spec.Version
 		status.Replicas, status.ReadyReplicas, status.AvailableReplicas, status.UpToDateReplicas = one, one, one, one
 		status.Version, status.Versions = version, []clusterv1.StatusVersion{{Version: version, Replicas: 1}}
-		status.ObservedGeneration, status.Initialization.ControlPlaneInitialized = h.hosted.Generation, ptr.To(true)
+		status.ObservedGeneration, status.Initialization.ControlPlaneInitialized = h.hosted.Generation, new(true)
 		conditions.Set(h.hosted, metav1.Condition{Type: controlplanev1.AvailableCondition, Status: metav1.ConditionTrue, Reason: clusterv1.AvailableReason})
 	})
 }

@@ -15,7 +15,6 @@ import (
 	"github.com/stretchr/testify/require"
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
@@ -95,10 +94,10 @@ func TestHosted_RestartsAreRefusedIfUselessOrDestructive(t *testing.T) {
 			assert.Contains(t, r.out+r.err, why, command)
 		}
 	}
-	h.changeHosted(t, func(cp *controlplanev1.KThreesHostedControlPlane) { cp.Spec.Replicas = ptr.To[int32](0) })
+	h.changeHosted(t, func(cp *controlplanev1.KThreesHostedControlPlane) { cp.Spec.Replicas = new(int32(0)) })
 	refused("spec.replicas is 0")
 
-	h.changeHosted(t, func(cp *controlplanev1.KThreesHostedControlPlane) { cp.Spec.Replicas = ptr.To[int32](1) })
+	h.changeHosted(t, func(cp *controlplanev1.KThreesHostedControlPlane) { cp.Spec.Replicas = new(int32(1)) })
 	h.reportFalse(t, controlplanev1.ResourcesReadyCondition, controlplanev1.ClaimDeletingReason, "")
 	before := h.hosted.Spec.DeepCopy()
 	refused("the claim with the cluster's data is being deleted")
@@ -141,9 +140,9 @@ func TestHosted_RolloutStatusWaitsForOldPodsThatTheStatusDoesNotReport(t *testin
 	waits("the control plane is not available\n  The endpoint serves a different cluster\n")
 	h.reportFalse(t, controlplanev1.ResourcesReadyCondition, controlplanev1.SpecInvalidReason, "The spec is invalid")
 	waits("cannot apply the spec yet\n  The spec is invalid\n")
-	h.changeStatus(t, func(s *controlplanev1.KThreesHostedControlPlaneStatus) { s.AvailableReplicas = ptr.To[int32](0) })
+	h.changeStatus(t, func(s *controlplanev1.KThreesHostedControlPlaneStatus) { s.AvailableReplicas = new(int32(0)) })
 	waits("0 of 1 updated Pods are available")
-	h.changeStatus(t, func(s *controlplanev1.KThreesHostedControlPlaneStatus) { s.UpToDateReplicas = ptr.To[int32](0) })
+	h.changeStatus(t, func(s *controlplanev1.KThreesHostedControlPlaneStatus) { s.UpToDateReplicas = new(int32(0)) })
 	waits("0 of 1 Pods have been updated")
 }
 
@@ -209,7 +208,7 @@ func TestHosted_RefusedClustersDoNotStopTheUpgradeOfAFleet(t *testing.T) {
 
 	// A cluster that was stopped with the new version in its spec has not failed.
 	h.changeHosted(t, func(cp *controlplanev1.KThreesHostedControlPlane) {
-		cp.Spec.Version, cp.Spec.Replicas = newer, ptr.To[int32](0)
+		cp.Spec.Version, cp.Spec.Replicas = newer, new(int32(0))
 	})
 	result, _ = runJSON[upgrade](t, f.fixture, "upgrade", "h", "--version", newer, "--timeout", "10s")
 	assert.Equal(t, map[string]string{"h": "Refused"}, result.states())
@@ -220,7 +219,7 @@ func TestHosted_RestoreAllFailsOnlyForAnUnavailableCluster(t *testing.T) {
 	h := newHostedFixture(t)
 	limited := h.withoutHostedKinds(t)
 	for reason, want := range map[string]string{controlplanev1.DataLostReason: "Error", controlplanev1.ScaledToZeroReason: "Skipped"} {
-		h.cluster.Status.Initialization.ControlPlaneInitialized = ptr.To(true)
+		h.cluster.Status.Initialization.ControlPlaneInitialized = new(true)
 		conditions.Set(h.cluster, metav1.Condition{Type: clusterv1.ClusterControlPlaneAvailableCondition, Status: metav1.ConditionFalse, Reason: reason})
 		require.NoError(t, env.Client.Status().Update(t.Context(), h.cluster))
 		assert.Contains(t, limited.run(t, "restore", "--all", "--from", "latest", "--yes").err, want+": this command does not apply", reason)

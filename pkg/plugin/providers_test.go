@@ -16,7 +16,6 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/wait"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -45,7 +44,7 @@ func (f *fixture) addShard(t *testing.T) *shard {
 	// The provider's clock is a day ahead.
 	renewed := time.Now().Add(24 * time.Hour)
 	s.lease = &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: "capk3s-control-plane"}, Spec: coordinationv1.LeaseSpec{
-		HolderIdentity: ptr.To("pod_id"), LeaseDurationSeconds: ptr.To[int32](60),
+		HolderIdentity: new("pod_id"), LeaseDurationSeconds: new(int32(60)),
 		AcquireTime: &metav1.MicroTime{Time: renewed.Add(-time.Hour)}, RenewTime: &metav1.MicroTime{Time: renewed},
 	}}
 	createUntilCleanup(t, s.deployment)

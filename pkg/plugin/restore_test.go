@@ -12,7 +12,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -173,7 +172,7 @@ func TestRestore_RereadsTheControlPlaneAfterThePrompt(t *testing.T) {
 			f.report(t, controlplanev1.RestoredReason, "is back")
 		}, 0, "is back", "latest"},
 		"a different user restores the cluster": {func(t *testing.T, f *fixture) {
-			f.controlPlane.Spec.Restore = controlplanev1.RestoreSpec{Snapshot: "other", RequestedAt: metav1.Now(), DiscardCurrentData: ptr.To(true)}
+			f.controlPlane.Spec.Restore = controlplanev1.RestoreSpec{Snapshot: "other", RequestedAt: metav1.Now(), DiscardCurrentData: new(true)}
 			assert.NoError(t, env.Client.Update(context.Background(), f.controlPlane))
 		}, 2, "a different restore of Cluster", "other"},
 	} {
@@ -214,7 +213,7 @@ func TestRestore_RerunFollowsTheRestoreWithoutRepeatingIt(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	last := controlplanev1.RestoreSpec{
-		Snapshot: "snapshot", RequestedAt: metav1.NewTime(time.Now().Add(-time.Minute).Truncate(time.Second)), DiscardCurrentData: ptr.To(true),
+		Snapshot: "snapshot", RequestedAt: metav1.NewTime(time.Now().Add(-time.Minute).Truncate(time.Second)), DiscardCurrentData: new(true),
 	}
 	f.controlPlane.Spec.Restore = last
 	require.NoError(t, env.Client.Update(context.Background(), f.controlPlane))

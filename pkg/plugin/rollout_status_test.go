@@ -18,7 +18,6 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/capk3s/capk3s/pkg/plugin"
@@ -38,7 +37,7 @@ func (f *fixture) finishRollout(t *testing.T) {
 		clusterv1.MachineAvailableCondition: metav1.ConditionTrue, clusterv1.MachineUpToDateCondition: metav1.ConditionTrue,
 	})
 	env.Refresh(t, f.controlPlane)
-	status, one := &f.controlPlane.Status, ptr.To[int32](1)
+	status, one := &f.controlPlane.Status, new(int32(1))
 	status.ObservedGeneration, status.Replicas, status.UpToDateReplicas, status.AvailableReplicas = f.controlPlane.Generation, one, one, one
 	require.NoError(t, env.Client.Status().Update(t.Context(), f.controlPlane))
 }

@@ -9,7 +9,6 @@ import (
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -103,7 +102,7 @@ func TestRestart_FailsIfItWouldHaveNoEffect(t *testing.T) {
 		},
 		"a paused Cluster": {
 			func(t *testing.T, f *fixture) {
-				f.cluster.Spec.Paused = ptr.To(true)
+				f.cluster.Spec.Paused = new(true)
 				require.NoError(t, env.Client.Update(context.Background(), f.cluster))
 			},
 			[]string{"Cluster c", "spec.paused"},
@@ -168,7 +167,7 @@ func TestPauseAndResume_SetAndRemoveTheAnnotation(t *testing.T) {
 
 func TestResume_ReportsAPausedCluster(t *testing.T) {
 	t.Parallel()
-	f := newFixture(t, func(c *clusterv1.Cluster) { c.Spec.Paused = ptr.To(true) })
+	f := newFixture(t, func(c *clusterv1.Cluster) { c.Spec.Paused = new(true) })
 	r := f.run(t, "rollout", "resume", "c")
 	assert.Equal(t, 2, r.code)
 	assert.Contains(t, r.err, "Cluster c is paused: set the Cluster's spec.paused")

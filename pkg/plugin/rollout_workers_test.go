@@ -7,7 +7,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/capk3s/capk3s/test/envtest"
@@ -53,7 +52,7 @@ func TestRestart_SelectsMachineDeploymentsByNameOrLabel(t *testing.T) {
 
 	require.Zero(t, f.run(t, "rollout", "resume", "md/labelled").code)
 	env.Refresh(t, labelled)
-	assert.Equal(t, ptr.To(false), labelled.Spec.Paused)
+	assert.Equal(t, new(false), labelled.Spec.Paused)
 }
 
 // Cluster API reverts the field of the MachineDeployment if the topology sets it, and discards the strategy of the ClusterClass if the

@@ -11,7 +11,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -92,7 +91,7 @@ func TestTokenRotate_ReportsObstaclesAndRequestsNothing(t *testing.T) {
 		},
 		"egress-selector-mode is pod": func(t *testing.T, f *fixture) {
 			f.changeControlPlane(t, func(cp *controlplanev1.KThreesControlPlane) {
-				cp.Spec.Replicas = ptr.To[int32](3)
+				cp.Spec.Replicas = new(int32(3))
 				cp.Spec.KThreesConfigSpec.Files = []bootstrapv1.File{{Path: "/etc/rancher/k3s/config.yaml.d/egress.yaml", Content: "egress-selector-mode: pod"}}
 			})
 		},

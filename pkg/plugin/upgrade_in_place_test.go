@@ -9,7 +9,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
@@ -26,7 +25,7 @@ func (f *fleet) addInPlace(t *testing.T, name string) *fixture {
 func TestUpgrade_DryRunChecksAnInPlaceCluster(t *testing.T) {
 	t.Parallel()
 	type controlPlane = controlplanev1.KThreesControlPlane
-	airGapped := func(cp *controlPlane) { cp.Spec.KThreesConfigSpec.Install.AirGapped = ptr.To(true) }
+	airGapped := func(cp *controlPlane) { cp.Spec.KThreesConfigSpec.Install.AirGapped = new(true) }
 	upgraded := func(cp *controlPlane) { cp.Spec.Version = newer }
 	const yes, no = metav1.ConditionTrue, metav1.ConditionFalse
 	for name, tc := range map[string]struct {
@@ -36,7 +35,7 @@ func TestUpgrade_DryRunChecksAnInPlaceCluster(t *testing.T) {
 		row        string
 	}{
 		"one server":               {inPlace, "NotUpdating", no, "Pending +The server is updated in place. The Kubernetes API is unavailable"},
-		"three servers":            {func(cp *controlPlane) { cp.Spec.Replicas = ptr.To[int32](3) }, "NotUpdating", no, "Pending +The servers are updated in place, one at a time\n"},
+		"three servers":            {func(cp *controlPlane) { cp.Spec.Replicas = new(int32(3)) }, "NotUpdating", no, "Pending +The servers are updated in place, one at a time\n"},
 		"air-gapped":               {airGapped, "NotUpdating", no, "Refused +servers with install.airGapped cannot be upgraded in place. A replacement erases .*fallback"},
 		"air-gapped with fallback": {func(cp *controlPlane) { airGapped(cp); withFallback(cp) }, "NotUpdating", no, "Pending +-\n"},
 		"a change is blocked":      {inPlace, "ReplacementRequired", yes, "Refused +ReplacementRequired: because of"},

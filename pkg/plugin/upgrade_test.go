@@ -17,7 +17,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -138,7 +137,7 @@ func (f *fleet) reconcile(ctx context.Context, m *member) error {
 	}
 	server, worker := &m.controlPlane.Status, &m.workers.Status
 	server.ObservedGeneration, worker.ObservedGeneration = m.controlPlane.Generation, m.workers.Generation
-	server.Initialization.ControlPlaneInitialized, server.ReadyReplicas = ptr.To(true), ptr.To[int32](1)
+	server.Initialization.ControlPlaneInitialized, server.ReadyReplicas = new(true), new(int32(1))
 	worker.Versions = []clusterv1.StatusVersion{{Version: m.workers.Spec.Template.Spec.Version, Replicas: 1}}
 	rollingOut := metav1.Condition{Type: clusterv1.RollingOutCondition, Status: metav1.ConditionFalse, Reason: "Test"}
 	if m.cluster.Name == f.broken && server.Version != m.controlPlane.Spec.Version {
@@ -275,7 +274,7 @@ func TestUpgrade_DryRunListsWhatWouldHappen(t *testing.T) {
 	f.add(t, "two-steps", "v1.34.5+k3s1")
 	f.add(t, "newer", "v1.36.6+k3s1")
 	f.add(t, "etcd", "v1.33.6+k3s1")
-	f.add(t, "paused", older, func(c *clusterv1.Cluster) { c.Spec.Paused = ptr.To(true) })
+	f.add(t, "paused", older, func(c *clusterv1.Cluster) { c.Spec.Paused = new(true) })
 	down := f.add(t, "down", older)
 	conditions.Set(down.controlPlane, metav1.Condition{Type: clusterv1.AvailableCondition, Status: metav1.ConditionFalse, Reason: "Test"})
 	require.NoError(t, env.Client.Status().Update(context.Background(), down.controlPlane))
@@ -352,7 +351,7 @@ func TestUpgrade_PausedTopologyFailsOnlyIfPartlyUpgraded(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			cluster := f.add(t, "c-"+strings.ToLower(tc.state), tc.runs, topologyOf(tc.runs)).cluster
-			cluster.Spec.Topology.Version, cluster.Spec.Paused = newer, ptr.To(true)
+			cluster.Spec.Topology.Version, cluster.Spec.Paused = newer, new(true)
 			require.NoError(t, env.Client.Update(context.Background(), cluster))
 			conditions.Set(cluster, metav1.Condition{
 				Type: clusterv1.ClusterTopologyReconciledCondition, Status: metav1.ConditionFalse, Reason: clusterv1.ClusterTopologyReconcilePausedReason,

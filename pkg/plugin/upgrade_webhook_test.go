@@ -16,14 +16,13 @@ import (
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
 func TestUpgrade_SurvivesAnOutage(t *testing.T) {
 	f := newFleet(t, "c1")
-	webhook := f.createWebhook(t, admissionv1.WebhookClientConfig{URL: ptr.To("https://127.0.0.1:1/")})
+	webhook := f.createWebhook(t, admissionv1.WebhookClientConfig{URL: new("https://127.0.0.1:1/")})
 	upgradeAll := []string{"upgrade", "-l", "fleet=a", "--version", newer}
 	require.Eventually(t, func() bool {
 		r := f.run(t, append(upgradeAll, "--dry-run")...)
@@ -48,7 +47,7 @@ func TestUpgrade_DoesNotRetryAWebhookDenial(t *testing.T) {
 	}))
 	t.Cleanup(server.Close)
 	f.createWebhook(t, admissionv1.WebhookClientConfig{
-		URL: ptr.To(server.URL), CABundle: pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw}),
+		URL: new(server.URL), CABundle: pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw}),
 	})
 	require.Eventually(t, func() bool {
 		result, r := runJSON[upgrade](t, f.fixture, "upgrade", "-l", "fleet=a", "--version", newer, "--dry-run")
@@ -60,7 +59,7 @@ func TestUpgrade_DoesNotRetryAWebhookDenial(t *testing.T) {
 func (f *fleet) createWebhook(t *testing.T, at admissionv1.WebhookClientConfig) *admissionv1.ValidatingWebhookConfiguration {
 	t.Helper()
 	webhook := &admissionv1.ValidatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: f.cluster.Namespace}, Webhooks: []admissionv1.ValidatingWebhook{{
-		Name: "control-planes.example.com", AdmissionReviewVersions: []string{"v1"}, SideEffects: ptr.To(admissionv1.SideEffectClassNone),
+		Name: "control-planes.example.com", AdmissionReviewVersions: []string{"v1"}, SideEffects: new(admissionv1.SideEffectClassNone),
 		ClientConfig:      at,
 		NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: f.cluster.Namespace}},
 		Rules: []admissionv1.RuleWithOperations{{Operations: []admissionv1.OperationType{admissionv1.Update}, Rule: admissionv1.Rule{

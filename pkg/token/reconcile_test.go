@@ -11,7 +11,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -108,7 +107,7 @@ func TestReconcile_NeverGeneratesATokenForAnInitializedCluster(t *testing.T) {
 func TestReconcile_GeneratesNoTokenFromAStaleCache(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
-	env.Create(t, envtest.Machine(f.Cluster, "m", func(m *clusterv1.Machine) { m.Spec.Bootstrap.DataSecretName = ptr.To("m") }))
+	env.Create(t, envtest.Machine(f.Cluster, "m", func(m *clusterv1.Machine) { m.Spec.Bootstrap.DataSecretName = new("m") }))
 	_, err := f.reconcile()
 	require.ErrorContains(t, err, "Machine m has bootstrap data")
 	f.requireAbsent(t)

@@ -9,7 +9,6 @@ import (
 	"github.com/onsi/ginkgo/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	clusterctlcluster "sigs.k8s.io/cluster-api/cmd/clusterctl/client/cluster"
 	"sigs.k8s.io/cluster-api/test/framework"
@@ -57,7 +56,7 @@ func wantOwners(topology bool) assertions {
 func owners(refs ...metav1.OwnerReference) []metav1.OwnerReference { return refs }
 
 func controller(apiVersion, kind string) []metav1.OwnerReference {
-	return owners(metav1.OwnerReference{APIVersion: apiVersion, Kind: kind, Controller: ptr.To(true)})
+	return owners(metav1.OwnerReference{APIVersion: apiVersion, Kind: kind, Controller: new(true)})
 }
 
 func oneOf(want ...[]metav1.OwnerReference) func(types.NamespacedName, []metav1.OwnerReference) error {

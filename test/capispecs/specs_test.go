@@ -9,7 +9,6 @@ import (
 	"github.com/onsi/ginkgo/v2"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/cluster-api/test/e2e"
 	"sigs.k8s.io/cluster-api/test/framework"
 )
@@ -30,7 +29,7 @@ func quickStart(flavor string, workers int64, check func(proxy framework.Cluster
 	e2e.QuickStartSpec(context.Background(), func() e2e.QuickStartSpecInput {
 		return e2e.QuickStartSpecInput{
 			E2EConfig: config, ClusterctlConfigPath: clusterctlConfig, BootstrapClusterProxy: proxy, ArtifactFolder: artifacts,
-			InfrastructureProvider: ptr.To(infrastructure), Flavor: ptr.To(flavor), WorkerMachineCount: ptr.To(workers),
+			InfrastructureProvider: new(infrastructure), Flavor: new(flavor), WorkerMachineCount: new(workers),
 			ControlPlaneWaiters: waiters, PostMachinesProvisioned: check,
 		}
 	})
@@ -40,7 +39,7 @@ var _ = ginkgo.Describe("ClusterDeletion", func() {
 	e2e.ClusterDeletionSpec(context.Background(), func() e2e.ClusterDeletionSpecInput {
 		return e2e.ClusterDeletionSpecInput{
 			E2EConfig: config, ClusterctlConfigPath: clusterctlConfig, BootstrapClusterProxy: proxy, ArtifactFolder: artifacts,
-			InfrastructureProvider: ptr.To(infrastructure), Flavor: ptr.To(topology), ControlPlaneMachineCount: ptr.To[int64](3),
+			InfrastructureProvider: new(infrastructure), Flavor: new(topology), ControlPlaneMachineCount: new(int64(3)),
 			ControlPlaneWaiters: waiters,
 			// Workers, then servers, then the infrastructure.
 			ClusterDeletionPhases: []e2e.ClusterDeletionPhase{
@@ -68,7 +67,7 @@ var _ = ginkgo.Describe("MachineDeployment scale", func() {
 	e2e.MachineDeploymentScaleSpec(context.Background(), func() e2e.MachineDeploymentScaleSpecInput {
 		return e2e.MachineDeploymentScaleSpecInput{
 			E2EConfig: config, ClusterctlConfigPath: clusterctlConfig, BootstrapClusterProxy: proxy, ArtifactFolder: artifacts,
-			InfrastructureProvider: ptr.To(infrastructure), Flavor: plain, ControlPlaneWaiters: waiters,
+			InfrastructureProvider: new(infrastructure), Flavor: plain, ControlPlaneWaiters: waiters,
 		}
 	})
 })
@@ -77,7 +76,7 @@ var _ = ginkgo.Describe("MachineDeployment remediation", func() {
 	e2e.MachineDeploymentRemediationSpec(context.Background(), func() e2e.MachineDeploymentRemediationSpecInput {
 		return e2e.MachineDeploymentRemediationSpecInput{
 			E2EConfig: config, ClusterctlConfigPath: clusterctlConfig, BootstrapClusterProxy: proxy, ArtifactFolder: artifacts,
-			InfrastructureProvider: ptr.To(infrastructure), Flavor: ptr.To(remediation), ControlPlaneWaiters: waiters,
+			InfrastructureProvider: new(infrastructure), Flavor: new(remediation), ControlPlaneWaiters: waiters,
 		}
 	})
 })
@@ -86,7 +85,7 @@ var _ = ginkgo.Describe("MachinePool", func() {
 	e2e.MachinePoolSpec(context.Background(), func() e2e.MachinePoolInput {
 		return e2e.MachinePoolInput{
 			E2EConfig: config, ClusterctlConfigPath: clusterctlConfig, BootstrapClusterProxy: proxy, ArtifactFolder: artifacts,
-			InfrastructureProvider: ptr.To(infrastructure), Flavor: ptr.To(machinePool), ControlPlaneWaiters: waiters,
+			InfrastructureProvider: new(infrastructure), Flavor: new(machinePool), ControlPlaneWaiters: waiters,
 		}
 	})
 })
@@ -95,7 +94,7 @@ var _ = ginkgo.Describe("ClusterClass changes", func() {
 	e2e.ClusterClassChangesSpec(context.Background(), func() e2e.ClusterClassChangesSpecInput {
 		return e2e.ClusterClassChangesSpecInput{
 			E2EConfig: config, ClusterctlConfigPath: clusterctlConfig, BootstrapClusterProxy: proxy, ArtifactFolder: artifacts,
-			InfrastructureProvider: ptr.To(infrastructure), Flavor: topology, ControlPlaneWaiters: waiters,
+			InfrastructureProvider: new(infrastructure), Flavor: topology, ControlPlaneWaiters: waiters,
 			ModifyControlPlaneFields: map[string]any{
 				"spec.kthreesConfigSpec.preK3sCommands": []any{"true"},
 			},

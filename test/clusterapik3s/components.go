@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/yaml"
 
 	"github.com/capk3s/capk3s/hack/checkout"
@@ -102,7 +101,7 @@ func asBefore(crd *apiextensionsv1.CustomResourceDefinition) *apiextensionsv1.Cu
 			Webhook: &apiextensionsv1.WebhookConversion{
 				ConversionReviewVersions: names,
 				ClientConfig: &apiextensionsv1.WebhookClientConfig{Service: &apiextensionsv1.ServiceReference{
-					Namespace: namespace, Name: "capi-k3s-" + provider + "-webhook-service", Path: ptr.To("/convert"),
+					Namespace: namespace, Name: "capi-k3s-" + provider + "-webhook-service", Path: new("/convert"),
 				}},
 			},
 		}

@@ -17,7 +17,6 @@ import (
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/test/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -111,7 +110,7 @@ func createInfrastructure(t *testing.T, namespace string) (*clusterv1.Cluster, c
 	})
 	template := builder.InfrastructureMachineTemplate(namespace, "servers").Build()
 	env.Create(t, cluster, template)
-	cluster.Status.Initialization.InfrastructureProvisioned = ptr.To(true)
+	cluster.Status.Initialization.InfrastructureProvisioned = new(true)
 	require.NoError(t, env.Client.Status().Update(t.Context(), cluster))
 	return cluster, clusterv1.ContractVersionedObjectReference{
 		APIGroup: builder.InfrastructureGroupVersion.Group, Kind: template.GetKind(), Name: template.GetName(),

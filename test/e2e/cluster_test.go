@@ -122,7 +122,7 @@ func (c *cluster) objects(servers, workers int32) []client.Object {
 		config.ServerConfig.KubeAPIServerArg = []string{"anonymous-auth=true"}
 	}
 	if c.image != "" {
-		config.Install.AirGapped = ptr.To(true)
+		config.Install.AirGapped = new(true)
 	}
 	selector := map[string]string{clusterv1.ClusterNameLabel: c.name, clusterv1.MachineDeploymentNameLabel: c.name}
 	return []client.Object{
@@ -132,7 +132,7 @@ func (c *cluster) objects(servers, workers int32) []client.Object {
 			Template: bootstrapv1.KThreesConfigTemplateResource{Spec: config},
 		}},
 		&controlplanev1.KThreesControlPlane{ObjectMeta: meta, Spec: controlplanev1.KThreesControlPlaneSpec{
-			Replicas: ptr.To(servers),
+			Replicas: new(servers),
 			Version:  c.version,
 			MachineTemplate: controlplanev1.KThreesControlPlaneMachineTemplate{
 				Spec: controlplanev1.KThreesControlPlaneMachineTemplateSpec{InfrastructureRef: c.ref(infrav1.GroupVersion.Group, "SandboxMachineTemplate")},
@@ -146,7 +146,7 @@ func (c *cluster) objects(servers, workers int32) []client.Object {
 		}},
 		&clusterv1.MachineDeployment{ObjectMeta: meta, Spec: clusterv1.MachineDeploymentSpec{
 			ClusterName: c.name,
-			Replicas:    ptr.To(workers),
+			Replicas:    new(workers),
 			Selector:    metav1.LabelSelector{MatchLabels: selector},
 			Template: clusterv1.MachineTemplateSpec{
 				ObjectMeta: clusterv1.ObjectMeta{Labels: selector},

@@ -13,7 +13,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -76,7 +75,7 @@ func (c *dockerCluster) createFromClass(t *testing.T, store *environment.S3, wan
 	template := getNamed(c.cluster, "k3s-docker", &controlplanev1.KThreesControlPlaneTemplate{})
 	patch := client.MergeFrom(template.DeepCopy())
 	template.Spec.Template.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.S3 = c.createBucketSecret(t.Context(), store)
-	template.Spec.Template.Spec.KThreesConfigSpec.ServerConfig.SecretsEncryption = ptr.To(true)
+	template.Spec.Template.Spec.KThreesConfigSpec.ServerConfig.SecretsEncryption = new(true)
 	require.NoError(t, c.at.Client.Patch(t.Context(), template, patch))
 
 	c.applyTemplate("docker-topology", want)

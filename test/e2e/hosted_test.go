@@ -17,7 +17,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -112,9 +111,9 @@ func TestHosted_RunsTheReleasedClusterClass(t *testing.T) {
 		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: h.name},
 		Spec: clusterv1.ClusterSpec{Topology: clusterv1.Topology{
 			ClassRef: clusterv1.ClusterClassRef{Name: "k3s-docker-hosted"}, Version: version,
-			ControlPlane: clusterv1.ControlPlaneTopology{Replicas: ptr.To[int32](1)},
+			ControlPlane: clusterv1.ControlPlaneTopology{Replicas: new(int32(1))},
 			Workers: clusterv1.WorkersTopology{MachineDeployments: []clusterv1.MachineDeploymentTopology{
-				{Class: "worker", Name: "md-0", Replicas: ptr.To[int32](1)},
+				{Class: "worker", Name: "md-0", Replicas: new(int32(1))},
 			}},
 			Variables: []clusterv1.ClusterVariable{
 				{Name: "managementNodeIP", Value: apiextensionsv1.JSON{Raw: []byte(strconv.Quote(nodeIP))}},

@@ -20,7 +20,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/util/cert"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
@@ -212,11 +211,11 @@ func (h *hostedCluster) webhookOn(worker *clusterv1.Machine) tunnelCall {
 	for _, object := range []client.Object{
 		&corev1.Service{ObjectMeta: meta, Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Name: "https", Port: 443}}}},
 		&discoveryv1.EndpointSlice{
-			ObjectMeta: meta, AddressType: discoveryv1.AddressTypeIPv4, Ports: []discoveryv1.EndpointPort{{Name: ptr.To("https"), Port: ptr.To[int32](9443)}},
+			ObjectMeta: meta, AddressType: discoveryv1.AddressTypeIPv4, Ports: []discoveryv1.EndpointPort{{Name: new("https"), Port: new(int32(9443))}},
 			Endpoints: []discoveryv1.Endpoint{{Addresses: []string{host.Address().String()}}},
 		},
 		&admissionv1.ValidatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: meta.Name}, Webhooks: []admissionv1.ValidatingWebhook{{
-			Name: "webhook.example.com", AdmissionReviewVersions: []string{"v1"}, SideEffects: ptr.To(admissionv1.SideEffectClassNone),
+			Name: "webhook.example.com", AdmissionReviewVersions: []string{"v1"}, SideEffects: new(admissionv1.SideEffectClassNone),
 			ObjectSelector: &metav1.LabelSelector{MatchLabels: labels},
 			ClientConfig: admissionv1.WebhookClientConfig{
 				CABundle: certificate, Service: &admissionv1.ServiceReference{Namespace: meta.Namespace, Name: meta.Name},

@@ -11,7 +11,6 @@ import (
 	autoscalingv1 "k8s.io/api/autoscaling/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -58,7 +57,7 @@ func (c *cluster) createMachinePool(version string) {
 		}},
 		&clusterv1.MachinePool{ObjectMeta: meta, Spec: clusterv1.MachinePoolSpec{
 			ClusterName: c.name,
-			Replicas:    ptr.To[int32](1),
+			Replicas:    new(int32(1)),
 			Template: clusterv1.MachineTemplateSpec{Spec: clusterv1.MachineSpec{
 				ClusterName:       c.name,
 				Version:           version,

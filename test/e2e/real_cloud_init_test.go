@@ -11,7 +11,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -43,7 +42,7 @@ func (s *dockerSuite) testCloudInit(t *testing.T) {
 			o.Spec.ControlPlaneEndpoint = clusterv1.APIEndpoint{Host: environment.InstanceAddress(1), Port: 6443}
 		case *controlplanev1.KThreesControlPlane:
 			o.Spec.KThreesConfigSpec = config
-			o.Spec.KThreesConfigSpec.ServerConfig.DisableCloudController = ptr.To(true)
+			o.Spec.KThreesConfigSpec.ServerConfig.DisableCloudController = new(true)
 		case *bootstrapv1.KThreesConfigTemplate:
 			o.Spec.Template.Spec = config
 			o.Spec.Template.Spec.Compression = bootstrapv1.CompressionGzip
@@ -100,7 +99,7 @@ func (c *dockerCluster) bootNextMachine(t *testing.T, n int) host {
 	infra := getNamed(c.cluster, machine.Spec.InfrastructureRef.Name, &infrav1.SandboxMachine{})
 	c.patch(infra, fmt.Sprintf(`{"spec":{"providerID":"instance://%s"}}`, machine.Name))
 	patch := client.MergeFrom(infra.DeepCopy())
-	infra.Status.Initialization.Provisioned = ptr.To(true)
+	infra.Status.Initialization.Provisioned = new(true)
 	require.NoError(t, c.at.Client.Status().Patch(t.Context(), infra, patch))
 	return instance
 }

@@ -163,7 +163,7 @@ func (c *cluster) objectsLeft() []string {
 			"kthreesconfigtemplates,"+c.infrastructureKinds())
 	require.NoError(c.t, err)
 	var left []string
-	for _, name := range strings.Fields(out) {
+	for name := range strings.FieldsSeq(out) {
 		// Kubernetes' own.
 		if name != "configmap/kube-root-ca.crt" {
 			left = append(left, name)

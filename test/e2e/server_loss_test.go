@@ -137,9 +137,9 @@ func (c *cluster) checkHealth(ctx context.Context) {
 			ClusterName: c.name,
 			Selector:    metav1.LabelSelector{MatchLabels: map[string]string{clusterv1.MachineControlPlaneLabel: ""}},
 			Checks: clusterv1.MachineHealthCheckChecks{
-				NodeStartupTimeoutSeconds: ptr.To[int32](0),
+				NodeStartupTimeoutSeconds: new(int32(0)),
 				UnhealthyNodeConditions: []clusterv1.UnhealthyNodeCondition{
-					{Type: corev1.NodeReady, Status: corev1.ConditionUnknown, TimeoutSeconds: ptr.To[int32](silentSeconds)},
+					{Type: corev1.NodeReady, Status: corev1.ConditionUnknown, TimeoutSeconds: new(int32(silentSeconds))},
 				},
 			},
 		},

@@ -17,7 +17,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -97,10 +96,10 @@ func newTopology(t testing.TB, name, version string, before ...func(*cluster)) *
 		}, Topology: clusterv1.Topology{
 			ClassRef:     clusterv1.ClusterClassRef{Name: "k3s-docker"},
 			Version:      version,
-			ControlPlane: clusterv1.ControlPlaneTopology{Replicas: ptr.To[int32](1)},
+			ControlPlane: clusterv1.ControlPlaneTopology{Replicas: new(int32(1))},
 			Workers: clusterv1.WorkersTopology{MachineDeployments: []clusterv1.MachineDeploymentTopology{
 				{
-					Class: "worker", Name: "md-0", Replicas: ptr.To[int32](1),
+					Class: "worker", Name: "md-0", Replicas: new(int32(1)),
 					Metadata: clusterv1.ObjectMeta{Annotations: map[string]string{capacityAnnotation: "4"}},
 				},
 			}},

@@ -14,7 +14,6 @@ import (
 	"sync"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/config"
@@ -167,7 +166,7 @@ func (h *Hosting) startCloud(ctx context.Context) error {
 	h.onStop(func() { _ = file.Close() })
 	log := zap.New(zap.WriteTo(file))
 	mgr, err := ctrl.NewManager(m.Config, ctrl.Options{
-		Logger: log, Metrics: server.Options{BindAddress: "0"}, Controller: config.Controller{SkipNameValidation: ptr.To(true)},
+		Logger: log, Metrics: server.Options{BindAddress: "0"}, Controller: config.Controller{SkipNameValidation: new(true)},
 	})
 	if err != nil {
 		return err

@@ -43,7 +43,7 @@ func TestManagement_MakesMachinesForClusterAPI(t *testing.T) {
 	}
 	infraCluster := &infrav1.SandboxCluster{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "c"},
-		Spec:       infrav1.SandboxClusterSpec{FailureDomains: []clusterv1.FailureDomain{{Name: "a", ControlPlane: ptr.To(true)}}},
+		Spec:       infrav1.SandboxClusterSpec{FailureDomains: []clusterv1.FailureDomain{{Name: "a", ControlPlane: new(true)}}},
 	}
 	secret := &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "data"},
@@ -53,7 +53,7 @@ func TestManagement_MakesMachinesForClusterAPI(t *testing.T) {
 	owner := &clusterv1.Machine{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "m", Labels: labels},
 		Spec: clusterv1.MachineSpec{
-			ClusterName: "c", Bootstrap: clusterv1.Bootstrap{DataSecretName: ptr.To("data")}, FailureDomain: "a",
+			ClusterName: "c", Bootstrap: clusterv1.Bootstrap{DataSecretName: new("data")}, FailureDomain: "a",
 			InfrastructureRef: clusterv1.ContractVersionedObjectReference{APIGroup: infrav1.GroupVersion.Group, Kind: "SandboxMachine", Name: "m"},
 		},
 	}

@@ -241,7 +241,7 @@ func (m *Management) redirect(config *admissionv1.WebhookClientConfig) {
 }
 
 func (m *Management) webhookURL(path string) *string {
-	return ptr.To("https://" + net.JoinHostPort(m.options.Address, m.webhookPort()) + path)
+	return new("https://" + net.JoinHostPort(m.options.Address, m.webhookPort()) + path)
 }
 
 // webhookPort follows from the address, since core listens on all of them: 9443

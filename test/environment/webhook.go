@@ -17,7 +17,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/util/retry"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 )
@@ -69,7 +68,7 @@ func (m *Management) serveWebhook(ctx context.Context, pod *Pod, deployment *app
 		slice.Labels = map[string]string{discoveryv1.LabelServiceName: service.Name}
 		slice.AddressType = discoveryv1.AddressTypeIPv4
 		slice.Endpoints = []discoveryv1.Endpoint{{Addresses: []string{pod.Address.String()}}}
-		slice.Ports = []discoveryv1.EndpointPort{{Name: ptr.To(service.Spec.Ports[0].Name), Port: ptr.To[int32](9443)}}
+		slice.Ports = []discoveryv1.EndpointPort{{Name: new(service.Spec.Ports[0].Name), Port: new(int32(9443))}}
 		return nil
 	})
 	if err != nil {

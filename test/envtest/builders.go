@@ -3,7 +3,6 @@ package envtest
 import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
@@ -37,7 +36,7 @@ func ControlPlane(cluster *clusterv1.Cluster, change ...func(*controlplanev1.KTh
 			Labels:    map[string]string{clusterv1.ClusterNameLabel: cluster.Name},
 		},
 		Spec: controlplanev1.KThreesControlPlaneSpec{
-			Replicas: ptr.To[int32](1),
+			Replicas: new(int32(1)),
 			Version:  Version,
 		},
 	}

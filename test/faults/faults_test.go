@@ -37,7 +37,7 @@ func TestRounds_AreReproducibleAndCoverEverything(t *testing.T) {
 func parse(text string) (h History) {
 	for i, word := range strings.Fields(text) {
 		sample := Sample{At: time.Unix(10*int64(i), 0), Voters: map[string]bool{}}
-		for _, letter := range strings.Split(word, "") {
+		for letter := range strings.SplitSeq(word, "") {
 			switch name := strings.ToLower(letter); letter {
 			case "!":
 				sample.Stopped = []string{"a"}

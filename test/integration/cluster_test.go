@@ -110,7 +110,7 @@ func (s *fixture) change(change func(*controlplanev1.KThreesControlPlane)) {
 
 func (s *fixture) scale(replicas int32) {
 	s.Helper()
-	s.change(func(cp *controlplanev1.KThreesControlPlane) { cp.Spec.Replicas = ptr.To(replicas) })
+	s.change(func(cp *controlplanev1.KThreesControlPlane) { cp.Spec.Replicas = new(replicas) })
 }
 
 // addWorker creates a worker's Machine.

@@ -9,7 +9,6 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -137,7 +136,7 @@ func (s *fixture) asOlderProvider(version string, others []metav1.OwnerReference
 	s.Helper()
 	first := list(s, &bootstrapv1.KThreesConfigList{}).Items[0]
 	config := metav1.OwnerReference{
-		APIVersion: "bootstrap.cluster.x-k8s.io/" + version, Kind: "KThreesConfig", Name: first.Name, UID: first.UID, Controller: ptr.To(true),
+		APIVersion: "bootstrap.cluster.x-k8s.io/" + version, Kind: "KThreesConfig", Name: first.Name, UID: first.UID, Controller: new(true),
 	}
 	notes := &corev1.ConfigMap{ObjectMeta: s.metaOf("notes")}
 	s.env.Create(s, notes)
@@ -167,7 +166,7 @@ func (s *fixture) asOlderProvider(version string, others []metav1.OwnerReference
 	require.NoError(s, s.env.Client.Delete(background, kubeconfig))
 	s.recreate(kubeconfig, corev1.SecretTypeOpaque, []metav1.OwnerReference{{
 		APIVersion: "controlplane.cluster.x-k8s.io/" + version, Kind: "KThreesControlPlane", Name: s.name,
-		UID: s.controlPlane().UID, Controller: ptr.To(true),
+		UID: s.controlPlane().UID, Controller: new(true),
 	}})
 	s.servers.dropWorkersToken()
 	s.change(func(cp *controlplanev1.KThreesControlPlane) {

@@ -14,7 +14,6 @@ import (
 	"golang.org/x/sync/errgroup"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/cluster-api/util/test/builder"
@@ -145,7 +144,7 @@ func (s *fixture) createOfflineCluster(namespace, name string, port int32, keys 
 		cp.Annotations = s.controlPlane().Annotations
 	})
 	machine := envtest.Machine(cluster, name, envtest.OfControlPlane(controlPlane), func(m *clusterv1.Machine) {
-		m.Spec.Bootstrap.DataSecretName = ptr.To(name)
+		m.Spec.Bootstrap.DataSecretName = new(name)
 		m.Spec.ProviderID = providerPrefix + name
 	})
 	infraCluster := infraObject(builder.GenericInfrastructureClusterKind)

@@ -13,7 +13,6 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -108,7 +107,7 @@ func TestRaces_InEachOrder(t *testing.T) {
 // newRace is a paused cluster with workers that wait for it.
 func newRace(t *testing.T, workers int) *fixture {
 	t.Helper()
-	s := newManagedFixture(t, func(c *clusterv1.Cluster) { c.Spec.Paused = ptr.To(true) })
+	s := newManagedFixture(t, func(c *clusterv1.Cluster) { c.Spec.Paused = new(true) })
 	for i := range workers {
 		s.addWorker(fmt.Sprintf("%s-w%d", s.name, i))
 	}

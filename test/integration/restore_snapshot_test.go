@@ -12,7 +12,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -194,7 +193,7 @@ func (s *fixture) requestRestoreOf(name string, discard bool, change func(*contr
 		}
 		cp.Spec.Restore = controlplanev1.RestoreSpec{Snapshot: name, RequestedAt: metav1.NewTime(at)}
 		if discard {
-			cp.Spec.Restore.DiscardCurrentData = ptr.To(true)
+			cp.Spec.Restore.DiscardCurrentData = new(true)
 		}
 		change(cp)
 	})

@@ -113,7 +113,7 @@ func controlPlaneCondition(reason string) reporter {
 		reconciler := &controlplanecontrollers.Reconciler{
 			Client: env.Client, APIReader: env.Client, ClusterCache: clustercache.NewFakeEmptyClusterCache(), Recorder: events.NewFakeRecorder(100),
 		}
-		require.NoError(t, reconciler.SetupWithManager(t.Context(), mgr, controller.Options{SkipNameValidation: ptr.To(true)}))
+		require.NoError(t, reconciler.SetupWithManager(t.Context(), mgr, controller.Options{SkipNameValidation: new(true)}))
 		for range 3 { // The first two passes only add the finalizer and the Paused condition.
 			_, err := reconciler.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(controlPlane)})
 			require.NoError(t, err)

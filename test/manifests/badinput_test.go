@@ -6,7 +6,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	"k8s.io/utils/ptr"
 )
 
 // badInput is a class of mistakes in a spec.
@@ -157,10 +156,10 @@ var badInputs = []badInput{
 	}}},
 	{"a missing or non-K3s version", []mistake{{
 		waitingForVersion, "Waiting for spec.version",
-		input{version: ptr.To("")},
+		input{version: new("")},
 	}, {
 		invalidConfig, "is not a valid K3s version: write it as v1.36.5+k3s1",
-		input{version: ptr.To("v1.36.3")},
+		input{version: new("v1.36.3")},
 	}}},
 	{"data above a cloud's limit", []mistake{{
 		largeData, "exceeds the user data limit of Amazon EC2 (16384)",

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
@@ -198,7 +197,7 @@ var configCases = []configCase{
 		Environment: map[string]bootstrapv1.EnvironmentValue{"INSTALL_K3S_SKIP_SELINUX_RPM": "true"},
 	}), refusal{}},
 	{
-		"install without a network", install(bootstrapv1.InstallSpec{AirGapped: ptr.To(true), ScriptPath: "/root/install.sh"}), refusal{},
+		"install without a network", install(bootstrapv1.InstallSpec{AirGapped: new(true), ScriptPath: "/root/install.sh"}), refusal{},
 	},
 	{
 		"two install scripts", install(bootstrapv1.InstallSpec{ScriptURL: "https://m/install.sh", ScriptPath: "/root/install.sh"}),
@@ -206,7 +205,7 @@ var configCases = []configCase{
 	},
 	{
 		"install without a network from a mirror",
-		install(bootstrapv1.InstallSpec{AirGapped: ptr.To(true), ArtifactURL: "https://m/download"}),
+		install(bootstrapv1.InstallSpec{AirGapped: new(true), ArtifactURL: "https://m/download"}),
 		refusal{"install", "cannot be set when airGapped is true"},
 	},
 	{"mirror", install(bootstrapv1.InstallSpec{ArtifactURL: "https://m/k3s"}), refusal{"install.artifactURL", "must end with /download"}},
@@ -260,7 +259,7 @@ var datastoreConfigCases = []configCase{
 	},
 	{
 		"datastore and etcd", server(func(s *bootstrapv1.ServerConfig) {
-			s.Datastore.Endpoint, s.EtcdSnapshots.Disabled = "e", ptr.To(true)
+			s.Datastore.Endpoint, s.EtcdSnapshots.Disabled = "e", new(true)
 		}), refusal{"serverConfig", "apply only to the embedded etcd"},
 	},
 }

@@ -10,7 +10,6 @@ import (
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -111,7 +110,7 @@ const (
 )
 
 func replicas(n int32) func(*controlplanev1.KThreesControlPlane) {
-	return func(c *controlplanev1.KThreesControlPlane) { c.Spec.Replicas = ptr.To(n) }
+	return func(c *controlplanev1.KThreesControlPlane) { c.Spec.Replicas = new(n) }
 }
 
 func version(v string) func(*controlplanev1.KThreesControlPlane) {
@@ -120,7 +119,7 @@ func version(v string) func(*controlplanev1.KThreesControlPlane) {
 
 func surge(n int32, maxSurge intstr.IntOrString) func(*controlplanev1.KThreesControlPlane) {
 	return func(c *controlplanev1.KThreesControlPlane) {
-		c.Spec.Replicas = ptr.To(n)
+		c.Spec.Replicas = new(n)
 		c.Spec.Rollout.Strategy.RollingUpdate.MaxSurge = &maxSurge
 	}
 }
@@ -214,10 +213,10 @@ var templateCases = []struct {
 	want   refusal
 }{
 	{"surge", func(s *controlplanev1.KThreesControlPlaneTemplateResourceSpec) {
-		s.Rollout.Strategy.RollingUpdate.MaxSurge = ptr.To(intstr.FromInt32(0))
+		s.Rollout.Strategy.RollingUpdate.MaxSurge = new(intstr.FromInt32(0))
 	}, refusal{}},
 	{"surge of two", func(s *controlplanev1.KThreesControlPlaneTemplateResourceSpec) {
-		s.Rollout.Strategy.RollingUpdate.MaxSurge = ptr.To(intstr.FromInt32(2))
+		s.Rollout.Strategy.RollingUpdate.MaxSurge = new(intstr.FromInt32(2))
 	}, refusal{"spec.template." + maxSurgePath, "must be the number 0 or 1"}},
 	{"inPlace without its type", func(s *controlplanev1.KThreesControlPlaneTemplateResourceSpec) {
 		s.Rollout.Strategy.InPlace.Fallback = controlplanev1.FallbackReplace
@@ -277,7 +276,7 @@ func TestControlPlane_DefaultsToOneReplica(t *testing.T) {
 	obj := controlPlane(env.Namespace(t))
 	obj.Spec.Replicas = nil
 	require.NoError(t, env.Client.Create(context.Background(), obj))
-	require.Equal(t, ptr.To[int32](1), obj.Spec.Replicas)
+	require.Equal(t, new(int32(1)), obj.Spec.Replicas)
 }
 
 // scaleCases change the replicas of an existing control plane, as kubectl scale and autoscalers do.

@@ -6,7 +6,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/yaml"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
@@ -45,13 +44,13 @@ var criticalCases = []struct {
 	},
 	{
 		"flannelIPv6Masq",
-		func(s *bootstrapv1.ServerConfig) { s.FlannelIPv6Masq = ptr.To(false) },
-		func(s *bootstrapv1.ServerConfig) { s.FlannelIPv6Masq = ptr.To(true) },
+		func(s *bootstrapv1.ServerConfig) { s.FlannelIPv6Masq = new(false) },
+		func(s *bootstrapv1.ServerConfig) { s.FlannelIPv6Masq = new(true) },
 	},
 	{
 		"flannelExternalIP",
-		func(s *bootstrapv1.ServerConfig) { s.FlannelExternalIP = ptr.To(false) },
-		func(s *bootstrapv1.ServerConfig) { s.FlannelExternalIP = ptr.To(true) },
+		func(s *bootstrapv1.ServerConfig) { s.FlannelExternalIP = new(false) },
+		func(s *bootstrapv1.ServerConfig) { s.FlannelExternalIP = new(true) },
 	},
 	{
 		"egressSelectorMode",
@@ -60,8 +59,8 @@ var criticalCases = []struct {
 	},
 	{
 		"secretsEncryption",
-		func(s *bootstrapv1.ServerConfig) { s.SecretsEncryption = ptr.To(false) },
-		func(s *bootstrapv1.ServerConfig) { s.SecretsEncryption = ptr.To(true) },
+		func(s *bootstrapv1.ServerConfig) { s.SecretsEncryption = new(false) },
+		func(s *bootstrapv1.ServerConfig) { s.SecretsEncryption = new(true) },
 	},
 	{
 		"secretsEncryptionProvider",
@@ -70,28 +69,28 @@ var criticalCases = []struct {
 	},
 	{
 		"embeddedRegistry",
-		func(s *bootstrapv1.ServerConfig) { s.EmbeddedRegistry = ptr.To(false) },
-		func(s *bootstrapv1.ServerConfig) { s.EmbeddedRegistry = ptr.To(true) },
+		func(s *bootstrapv1.ServerConfig) { s.EmbeddedRegistry = new(false) },
+		func(s *bootstrapv1.ServerConfig) { s.EmbeddedRegistry = new(true) },
 	},
 	{
 		"supervisorMetrics",
-		func(s *bootstrapv1.ServerConfig) { s.SupervisorMetrics = ptr.To(false) },
-		func(s *bootstrapv1.ServerConfig) { s.SupervisorMetrics = ptr.To(true) },
+		func(s *bootstrapv1.ServerConfig) { s.SupervisorMetrics = new(false) },
+		func(s *bootstrapv1.ServerConfig) { s.SupervisorMetrics = new(true) },
 	},
 	{
 		"disableCloudController",
-		func(s *bootstrapv1.ServerConfig) { s.DisableCloudController = ptr.To(true) },
-		func(s *bootstrapv1.ServerConfig) { s.DisableCloudController = ptr.To(false) },
+		func(s *bootstrapv1.ServerConfig) { s.DisableCloudController = new(true) },
+		func(s *bootstrapv1.ServerConfig) { s.DisableCloudController = new(false) },
 	},
 	{
 		"disableNetworkPolicy",
-		func(s *bootstrapv1.ServerConfig) { s.DisableNetworkPolicy = ptr.To(false) },
-		func(s *bootstrapv1.ServerConfig) { s.DisableNetworkPolicy = ptr.To(true) },
+		func(s *bootstrapv1.ServerConfig) { s.DisableNetworkPolicy = new(false) },
+		func(s *bootstrapv1.ServerConfig) { s.DisableNetworkPolicy = new(true) },
 	},
 	{
 		"disableHelmController",
-		func(s *bootstrapv1.ServerConfig) { s.DisableHelmController = ptr.To(false) },
-		func(s *bootstrapv1.ServerConfig) { s.DisableHelmController = ptr.To(true) },
+		func(s *bootstrapv1.ServerConfig) { s.DisableHelmController = new(false) },
+		func(s *bootstrapv1.ServerConfig) { s.DisableHelmController = new(true) },
 	},
 }
 
@@ -146,11 +145,11 @@ func TestControlPlane_ProfileKeepsTheEncryption(t *testing.T) {
 	}{
 		"profile comes":                      {spec{}, spec{profile: "cis"}, criticalRefusal("secretsEncryption")},
 		"profile goes":                       {spec{profile: "cis"}, spec{}, criticalRefusal("secretsEncryption")},
-		"profile comes without encryption":   {spec{}, spec{"cis", ptr.To(false)}, refusal{}},
-		"profile comes to encryption":        {spec{encrypt: ptr.To(true)}, spec{profile: "cis"}, refusal{}},
-		"encryption is said of a profile":    {spec{profile: "cis"}, spec{"cis", ptr.To(true)}, refusal{}},
-		"encryption is denied of a profile":  {spec{profile: "cis"}, spec{"cis", ptr.To(false)}, criticalRefusal("secretsEncryption")},
-		"profile goes and encryption stays":  {spec{profile: "cis"}, spec{encrypt: ptr.To(true)}, refusal{}},
+		"profile comes without encryption":   {spec{}, spec{"cis", new(false)}, refusal{}},
+		"profile comes to encryption":        {spec{encrypt: new(true)}, spec{profile: "cis"}, refusal{}},
+		"encryption is said of a profile":    {spec{profile: "cis"}, spec{"cis", new(true)}, refusal{}},
+		"encryption is denied of a profile":  {spec{profile: "cis"}, spec{"cis", new(false)}, criticalRefusal("secretsEncryption")},
+		"profile goes and encryption stays":  {spec{profile: "cis"}, spec{encrypt: new(true)}, refusal{}},
 		"something else changes in the spec": {spec{profile: "cis"}, spec{profile: "cis"}, refusal{}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -172,7 +171,7 @@ func TestControlPlane_OtherSettingsMayChange(t *testing.T) {
 	require.NoError(t, env.Client.Create(context.Background(), obj))
 	obj.Spec.KThreesConfigSpec.ServerConfig.TLSSan = []string{"api.example.org"}
 	obj.Spec.KThreesConfigSpec.ServerConfig.DisableComponents = []string{"traefik"}
-	obj.Spec.KThreesConfigSpec.ServerConfig.DisableKubeProxy = ptr.To(true)
+	obj.Spec.KThreesConfigSpec.ServerConfig.DisableKubeProxy = new(true)
 	require.NoError(t, env.Client.Update(context.Background(), obj))
 }
 
@@ -224,7 +223,7 @@ func TestControlPlane_AcceptsChangesThatOnlyTheControllerCanJudge(t *testing.T) 
 	} {
 		t.Run(name, func(t *testing.T) {
 			obj := controlPlane(namespace)
-			obj.Spec.Replicas = ptr.To(max(1, c.replicas))
+			obj.Spec.Replicas = new(max(1, c.replicas))
 			require.NoError(t, yaml.UnmarshalStrict([]byte(c.from), &obj.Spec.KThreesConfigSpec))
 			require.NoError(t, env.Client.Create(t.Context(), obj))
 			obj.Status = c.status

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
@@ -64,7 +63,7 @@ var hostedUpdateCases = []struct {
 // readyWith returns the status of an initialized control plane whose servers run the versions, lowest first.
 func readyWith(versions ...string) *controlplanev1.KThreesHostedControlPlaneStatus {
 	status := &controlplanev1.KThreesHostedControlPlaneStatus{Version: versions[0]}
-	status.Initialization.ControlPlaneInitialized = ptr.To(true)
+	status.Initialization.ControlPlaneInitialized = new(true)
 	for _, version := range versions {
 		status.Versions = append(status.Versions, clusterv1.StatusVersion{Version: version, Replicas: 1})
 	}

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 )
 
@@ -54,7 +53,7 @@ func TestControlPlane_VersionGoesUpByOneMinor(t *testing.T) {
 			obj := controlPlane(namespace)
 			obj.Spec.Version = c.from
 			require.NoError(t, env.Client.Create(ctx, obj))
-			obj.Status.Initialization.ControlPlaneInitialized = ptr.To(true)
+			obj.Status.Initialization.ControlPlaneInitialized = new(true)
 			if len(c.running) > 0 {
 				obj.Status.Version = c.running[0]
 				for _, v := range c.running {
@@ -87,7 +86,7 @@ func TestControlPlane_MalformedVersionIsNoDowngrade(t *testing.T) {
 	t.Parallel()
 	obj := controlPlane(env.Namespace(t))
 	require.NoError(t, env.Client.Create(context.Background(), obj))
-	obj.Status.Initialization.ControlPlaneInitialized = ptr.To(true)
+	obj.Status.Initialization.ControlPlaneInitialized = new(true)
 	require.NoError(t, env.Client.Status().Update(context.Background(), obj))
 	obj.Spec.Version = "v1.20.0"
 	err := env.Client.Update(context.Background(), obj)

@@ -5,7 +5,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -40,13 +39,13 @@ func healthy(change func(*state)) state {
 				Namespace: "default", Name: "servers", Generation: 1,
 				OwnerReferences: []metav1.OwnerReference{{Kind: "Cluster", Name: "example"}},
 			},
-			Spec: controlplanev1.KThreesControlPlaneSpec{Replicas: ptr.To[int32](3), Version: "v1.36.3+k3s1"},
+			Spec: controlplanev1.KThreesControlPlaneSpec{Replicas: new(int32(3)), Version: "v1.36.3+k3s1"},
 			Status: controlplanev1.KThreesControlPlaneStatus{
 				ObservedGeneration: 1,
-				Replicas:           ptr.To[int32](3),
-				ReadyReplicas:      ptr.To[int32](3),
-				AvailableReplicas:  ptr.To[int32](3),
-				UpToDateReplicas:   ptr.To[int32](3),
+				Replicas:           new(int32(3)),
+				ReadyReplicas:      new(int32(3)),
+				AvailableReplicas:  new(int32(3)),
+				UpToDateReplicas:   new(int32(3)),
 				Token: controlplanev1.TokenStatus{
 					CreatedAt: metav1.NewTime(now.Add(-tokenAge)),
 					Rotation:  controlplanev1.TokenRotationStatus{Phase: controlplanev1.TokenRotationCompleted},

@@ -33,7 +33,7 @@ func useSandboxes(t *testing.T, manifest string) {
 	content, err := os.ReadFile(manifest)
 	require.NoError(t, err)
 	var documents []string
-	for _, document := range strings.Split(containers.ReplaceAllString(string(content), "Sandbox$2"), "\n---\n") {
+	for document := range strings.SplitSeq(containers.ReplaceAllString(string(content), "Sandbox$2"), "\n---\n") {
 		object := map[string]any{}
 		require.NoError(t, yaml.Unmarshal([]byte(document), &object))
 		switch object["kind"] {

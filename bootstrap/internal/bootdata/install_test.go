@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"k8s.io/utils/ptr"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/test/envtest/computer"
@@ -44,7 +43,7 @@ func TestScript_InstallsFromWhereTheSpecSays(t *testing.T) {
 			bootstrapv1.InstallSpec{ScriptPath: "/root/install.sh", ScriptSHA256: checksum(scriptOfTest)}, usual, "",
 		},
 		"no network": {
-			bootstrapv1.InstallSpec{AirGapped: ptr.To(true), ScriptPath: "/root/install.sh"},
+			bootstrapv1.InstallSpec{AirGapped: new(true), ScriptPath: "/root/install.sh"},
 			usual + "INSTALL_K3S_SKIP_DOWNLOAD=true\n", "",
 		},
 	}
@@ -141,7 +140,7 @@ func TestScript_AsksForCurlWhereWgetKnowsNoAuthorities(t *testing.T) {
 // The bootstrap must fail if the K3s binary or the install script is not the requested one.
 func TestScript_RefusesToInstallAnythingElse(t *testing.T) {
 	t.Parallel()
-	airGapped := bootstrapv1.InstallSpec{AirGapped: ptr.To(true)}
+	airGapped := bootstrapv1.InstallSpec{AirGapped: new(true)}
 	tests := map[string]struct {
 		install bootstrapv1.InstallSpec
 		prepare func(*computer.Computer)

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"k8s.io/utils/ptr"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
@@ -55,7 +54,7 @@ func TestBoot_AirGappedWithAScriptThatFilesBring(t *testing.T) {
 		Path: "/opt/install.sh", Content: base64.StdEncoding.EncodeToString(packed), Encoding: bootstrapv1.GzipBase64, Permissions: "0500",
 	}, nil)
 	require.NoError(t, err)
-	m.Files, m.Install.AirGapped = []bootdata.File{script}, ptr.To(true)
+	m.Files, m.Install.AirGapped = []bootdata.File{script}, new(true)
 	c.Hide("curl")
 	c.Hide("wget")
 	c.Command("k3s", "echo 'k3s version "+m.Version+" (abc)'")

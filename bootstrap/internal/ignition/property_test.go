@@ -21,7 +21,7 @@ import (
 // commandOf returns what systemd does at a boot with a unit, as one command of a shell.
 func commandOf(unit string) string {
 	var conditions, commands []string
-	for _, line := range strings.Split(unit, "\n") {
+	for line := range strings.SplitSeq(unit, "\n") {
 		if path, found := strings.CutPrefix(line, "ConditionPathExists=!"); found {
 			conditions = append(conditions, "[ -e "+path+" ]")
 		}

@@ -11,7 +11,6 @@ import (
 
 	ignconfig "github.com/coreos/ignition/v2/config/v3_4"
 	"github.com/coreos/ignition/v2/config/v3_4/types"
-	"k8s.io/utils/ptr"
 
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
 	"github.com/capk3s/capk3s/bootstrap/internal/cloudconfig"
@@ -41,7 +40,7 @@ func Render(m bootdata.Machine, additional string) ([]byte, error) {
 		}
 		config.Storage.Files = append(config.Storage.Files, entry)
 	}
-	config.Systemd.Units = []types.Unit{{Name: unitName, Enabled: ptr.To(true), Contents: ptr.To(unit(plan.Command))}}
+	config.Systemd.Units = []types.Unit{{Name: unitName, Enabled: new(true), Contents: new(unit(plan.Command))}}
 	if additional != "" {
 		if config, err = merge(config, additional); err != nil {
 			return nil, err
@@ -80,7 +79,7 @@ func fileEntry(file bootdata.File) (types.File, error) {
 		entry.Append = []types.Resource{content}
 		return entry, nil
 	}
-	entry.Overwrite, entry.Contents = ptr.To(true), content
+	entry.Overwrite, entry.Contents = new(true), content
 	return entry, nil
 }
 
@@ -106,7 +105,7 @@ func idOrName(text string) (*int, *string) {
 		return nil, nil
 	}
 	if id, err := strconv.ParseUint(text, 10, 31); err == nil {
-		return ptr.To(int(id)), nil
+		return new(int(id)), nil
 	}
 	return nil, &text
 }
@@ -123,9 +122,9 @@ func resource(file bootdata.File) (types.Resource, error) {
 			content, packed = compressed, true
 		}
 	}
-	r := types.Resource{Source: ptr.To("data:;base64," + base64.StdEncoding.EncodeToString(content))}
+	r := types.Resource{Source: new("data:;base64," + base64.StdEncoding.EncodeToString(content))}
 	if packed {
-		r.Compression = ptr.To("gzip")
+		r.Compression = new("gzip")
 	}
 	return r, nil
 }

@@ -129,12 +129,12 @@ func TestRender_OwnersAreNamesOrNumbers(t *testing.T) {
 	require.NoError(t, err)
 	config := parse(t, data)
 	a, b, c, d := fileAt(t, config, "/a"), fileAt(t, config, "/b"), fileAt(t, config, "/c"), fileAt(t, config, "/d")
-	require.Equal(t, types.NodeUser{ID: ptr.To(33)}, a.User)
-	require.Equal(t, types.NodeGroup{Name: ptr.To("www")}, a.Group)
-	require.Equal(t, types.NodeUser{Name: ptr.To("core")}, b.User)
-	require.Equal(t, types.NodeGroup{ID: ptr.To(0)}, b.Group)
+	require.Equal(t, types.NodeUser{ID: new(33)}, a.User)
+	require.Equal(t, types.NodeGroup{Name: new("www")}, a.Group)
+	require.Equal(t, types.NodeUser{Name: new("core")}, b.User)
+	require.Equal(t, types.NodeGroup{ID: new(0)}, b.Group)
 	require.Equal(t, types.NodeUser{}, c.User)
-	require.Equal(t, types.NodeGroup{Name: ptr.To("docker")}, c.Group)
+	require.Equal(t, types.NodeGroup{Name: new("docker")}, c.Group)
 	require.Equal(t, types.NodeUser{}, d.User)
 }
 

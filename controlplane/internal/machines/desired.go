@@ -75,7 +75,7 @@ func (d *Desired) Machine(machine *clusterv1.Machine) *clusterv1.Machine {
 			Deletion: clusterv1.MachineDeletionSpec{
 				NodeDrainTimeoutSeconds:        template.Spec.Deletion.NodeDrainTimeoutSeconds,
 				NodeVolumeDetachTimeoutSeconds: template.Spec.Deletion.NodeVolumeDetachTimeoutSeconds,
-				NodeDeletionTimeoutSeconds:     ptr.To(ptr.Deref(template.Spec.Deletion.NodeDeletionTimeoutSeconds, defaultNodeDeletionTimeoutSeconds)),
+				NodeDeletionTimeoutSeconds:     new(ptr.Deref(template.Spec.Deletion.NodeDeletionTimeoutSeconds, defaultNodeDeletionTimeoutSeconds)),
 			},
 		},
 	}

@@ -7,7 +7,6 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/core/webhooks/admission"
 	"sigs.k8s.io/cluster-api/feature"
@@ -37,13 +36,13 @@ func TestDesiredMachine_UpdatesMutableFieldsWithoutARollout(t *testing.T) {
 		{
 			name: "timeouts",
 			change: func(m *controlplanev1.KThreesControlPlaneMachineTemplate) {
-				m.Spec.Deletion.NodeDrainTimeoutSeconds = ptr.To[int32](1)
-				m.Spec.Deletion.NodeVolumeDetachTimeoutSeconds = ptr.To[int32](2)
-				m.Spec.Deletion.NodeDeletionTimeoutSeconds = ptr.To[int32](3)
+				m.Spec.Deletion.NodeDrainTimeoutSeconds = new(int32(1))
+				m.Spec.Deletion.NodeVolumeDetachTimeoutSeconds = new(int32(2))
+				m.Spec.Deletion.NodeDeletionTimeoutSeconds = new(int32(3))
 			},
 			check: func(t *testing.T, m *clusterv1.Machine) {
 				assert.Equal(t, clusterv1.MachineDeletionSpec{
-					NodeDrainTimeoutSeconds: ptr.To[int32](1), NodeVolumeDetachTimeoutSeconds: ptr.To[int32](2), NodeDeletionTimeoutSeconds: ptr.To[int32](3),
+					NodeDrainTimeoutSeconds: new(int32(1)), NodeVolumeDetachTimeoutSeconds: new(int32(2)), NodeDeletionTimeoutSeconds: new(int32(3)),
 				}, m.Spec.Deletion)
 			},
 		},

@@ -4,6 +4,7 @@ package conformance
 
 import (
 	"fmt"
+	"maps"
 	"os"
 	"strings"
 	"testing"
@@ -108,9 +109,7 @@ func refusedJoins(t *testing.T, s1, joiner *machine) {
 		basis.Row(t, row.name, func(t *testing.T) {
 			joiner.reset(t)
 			config := settings{"server": s1.url("")}
-			for key, value := range row.settings {
-				config[key] = value
-			}
+			maps.Copy(config, row.settings)
 			joiner.configure(t, config)
 			p := joiner.start(t, "server")
 			assert.Equal(t, 1, p.waitExit(t))

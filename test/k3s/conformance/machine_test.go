@@ -5,6 +5,7 @@ package conformance
 import (
 	"bytes"
 	"fmt"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -123,9 +124,7 @@ func (m *machine) configure(t *testing.T, own settings) {
 	t.Helper()
 	merged := settings{"node-ip": m.ip}
 	for _, part := range []settings{serverDefaults, own} {
-		for key, value := range part {
-			merged[key] = value
-		}
+		maps.Copy(merged, part)
 	}
 	m.writeConfig(t, merged)
 }

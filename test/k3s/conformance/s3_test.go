@@ -109,9 +109,7 @@ func (s *s3) restore(t *testing.T, m *machine, name string) {
 		basis.Row(t, row.name, func(t *testing.T) {
 			m.reset(t)
 			config := settings{"token": password}
-			for key, value := range row.keys {
-				config[key] = value
-			}
+			maps.Copy(config, row.keys)
 			m.configure(t, config)
 			p := m.start(t, "server", "--cluster-reset", "--cluster-reset-restore-path="+row.path)
 			assert.Equal(t, row.code, p.waitExit(t))

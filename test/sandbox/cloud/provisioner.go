@@ -30,7 +30,7 @@ func DefaultStorageClass() *storagev1.StorageClass {
 		ObjectMeta: metav1.ObjectMeta{
 			Name: "standard", Annotations: map[string]string{"storageclass.kubernetes.io/is-default-class": "true"},
 		},
-		Provisioner: provisionerName, AllowVolumeExpansion: ptr.To(true),
+		Provisioner: provisionerName, AllowVolumeExpansion: new(true),
 	}
 }
 

@@ -17,7 +17,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	kerrors "k8s.io/apimachinery/pkg/util/errors"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/annotations"
@@ -136,7 +135,7 @@ func (r *Cluster) reconcileNormal(ctx context.Context, infra *infrav1.SandboxClu
 	}
 	endpoint.SetBackends(backends)
 	infra.Status.FailureDomains = infra.Spec.FailureDomains
-	infra.Status.Initialization.Provisioned = ptr.To(true)
+	infra.Status.Initialization.Provisioned = new(true)
 	conditions.Set(infra, metav1.Condition{Type: infrav1.ReadyCondition, Status: metav1.ConditionTrue, Reason: "EndpointOpen"})
 	return nil
 }

@@ -125,7 +125,7 @@ func (r *Machine) reconcileNormal(ctx context.Context, infra *infrav1.SandboxMac
 		}
 	}
 	infra.Spec.ProviderID = providerID(infra)
-	infra.Status.Initialization.Provisioned = ptr.To(true)
+	infra.Status.Initialization.Provisioned = new(true)
 	infra.Status.FailureDomain = owner.Spec.FailureDomain
 	infra.Status.Addresses = []clusterv1.MachineAddress{
 		{Type: clusterv1.MachineInternalIP, Address: m.Address().String()},

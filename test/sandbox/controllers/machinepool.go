@@ -176,8 +176,8 @@ func report(infra *infrav1.SandboxMachinePool, machines []poolMachine) {
 	}
 	slices.Sort(infra.Spec.ProviderIDList)
 	infra.Status = infrav1.SandboxMachinePoolStatus{
-		Initialization: infrav1.Initialization{Provisioned: ptr.To(true)}, Ready: ptr.To(true),
-		Replicas: ptr.To(replicas), InfrastructureMachineKind: "SandboxMachine",
+		Initialization: infrav1.Initialization{Provisioned: new(true)}, Ready: new(true),
+		Replicas: new(replicas), InfrastructureMachineKind: "SandboxMachine",
 	}
 }
 

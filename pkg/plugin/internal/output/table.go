@@ -20,7 +20,7 @@ type SeenMessages map[string]bool
 // seen.
 func (m SeenMessages) Next(message string) []string {
 	var lines []string
-	for _, line := range strings.Split("\n"+message, "\n* ") {
+	for line := range strings.SplitSeq("\n"+message, "\n* ") {
 		if line = OneLine(line); line != "" && !m[line] {
 			m[line] = true
 			lines = append(lines, line)

@@ -287,10 +287,10 @@ func lastRestore(s *target.Scope, f *restoreFlags) metav1.Condition {
 func requestRestore(ctx context.Context, c *cli.Env, s *target.Scope, f *restoreFlags) error {
 	request := controlplanev1.RestoreSpec{Snapshot: f.from, RequestedAt: nextRequest(s, c.Now())}
 	if f.discard {
-		request.DiscardCurrentData = ptr.To(true)
+		request.DiscardCurrentData = new(true)
 	}
 	if f.ignoreTokenHash {
-		request.IgnoreTokenHash = ptr.To(true)
+		request.IgnoreTokenHash = new(true)
 	}
 	key, requestedAt := client.ObjectKeyFromObject(s.KThrees()), s.KThrees().Spec.Restore.RequestedAt
 	return retry.RetryOnConflict(retry.DefaultRetry, func() error {

@@ -125,7 +125,7 @@ func (r *rolloutState) newestSet() *clusterv1.MachineSet {
 	if len(r.sets) == 0 {
 		return nil
 	}
-	return ptr.To(slices.MaxFunc(r.sets, func(a, b clusterv1.MachineSet) int { return cmp.Compare(revisionOf(a), revisionOf(b)) }))
+	return new(slices.MaxFunc(r.sets, func(a, b clusterv1.MachineSet) int { return cmp.Compare(revisionOf(a), revisionOf(b)) }))
 }
 
 // revisionOf returns the revision annotation of a MachineSet, or 0 if the annotation is missing or invalid.

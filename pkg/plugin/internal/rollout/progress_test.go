@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
@@ -34,7 +33,7 @@ func TestRolloutState_IsCompleteOnlyWhenAllMachinesAreNewAndAvailable(t *testing
 		r.sets = append(r.sets, clusterv1.MachineSet{ObjectMeta: metav1.ObjectMeta{
 			UID: types.UID(revision), CreationTimestamp: metav1.NewTime(now.Add(-time.Hour)), Annotations: map[string]string{clusterv1.RevisionAnnotation: revision},
 		}})
-		r.machines[0].OwnerReferences = []metav1.OwnerReference{{UID: r.sets[0].UID, Controller: ptr.To(true)}}
+		r.machines[0].OwnerReferences = []metav1.OwnerReference{{UID: r.sets[0].UID, Controller: new(true)}}
 		return &r.sets[len(r.sets)-1]
 	}
 	topology := func(r *rolloutState, version string, status metav1.ConditionStatus, reason string) {
@@ -53,7 +52,7 @@ func TestRolloutState_IsCompleteOnlyWhenAllMachinesAreNewAndAvailable(t *testing
 		"rollout.after in the future": {func(r *rolloutState, _ *controlPlane) { r.after = now.Add(time.Hour) }, "scheduled for 2026-01-02T04:04:05Z", ""},
 		"paused":                      {func(r *rolloutState, _ *controlPlane) { r.paused = "it is paused" }, "it is paused", ""},
 		"stale observedGeneration":    {func(r *rolloutState, _ *controlPlane) { r.observedGeneration-- }, "latest spec", ""},
-		"stale replica counts":        {func(r *rolloutState, _ *controlPlane) { r.reported.Current = ptr.To[int32](2) }, "not reported", ""},
+		"stale replica counts":        {func(r *rolloutState, _ *controlPlane) { r.reported.Current = new(int32(2)) }, "not reported", ""},
 		"a reconcile that ended early": {func(r *rolloutState, cp *controlPlane) {
 			cp.Generation++
 			r.observedGeneration++

@@ -145,7 +145,7 @@ func (g *workerGroup) pause(ctx context.Context) (*output.Change, error) {
 		Action: "pause", Kind: target.KindMachineDeployment.Name, Field: "spec.paused", Value: "true",
 		Note: "No Machine will be replaced until you run: " + g.rolloutCommand("resume"),
 	}
-	return result, output.Patch(ctx, g.client, g.deployment, result, func() { g.deployment.Spec.Paused = ptr.To(true) })
+	return result, output.Patch(ctx, g.client, g.deployment, result, func() { g.deployment.Spec.Paused = new(true) })
 }
 
 func (g *workerGroup) resume(ctx context.Context) (*output.Change, error) {
@@ -164,7 +164,7 @@ func (g *workerGroup) resume(ctx context.Context) (*output.Change, error) {
 		result.Note = "Rollouts will not resume yet, because " + target.ClusterPausedMessage(g.cluster) + "."
 	}
 	return result, output.Patch(ctx, g.client, g.deployment, result, func() {
-		g.deployment.Spec.Paused = ptr.To(false)
+		g.deployment.Spec.Paused = new(false)
 		delete(g.deployment.Annotations, clusterv1.PausedAnnotation)
 	})
 }

@@ -13,7 +13,6 @@ import (
 	coordinationv1 "k8s.io/api/coordination/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -124,7 +123,7 @@ func (i *installation) Get(_ context.Context, key client.ObjectKey, object clien
 	lease := object.(*coordinationv1.Lease)
 	lease.ManagedFields = []metav1.ManagedFieldsEntry{{Time: &metav1.Time{Time: renewed.Truncate(time.Second)}}}
 	lease.Spec = coordinationv1.LeaseSpec{
-		HolderIdentity: &p.holder, LeaseDurationSeconds: ptr.To(int32(p.expires.Seconds())),
+		HolderIdentity: &p.holder, LeaseDurationSeconds: new(int32(p.expires.Seconds())),
 		AcquireTime: &metav1.MicroTime{Time: p.acquired.Add(p.skew)}, RenewTime: &metav1.MicroTime{Time: renewed.Add(p.skew)},
 	}
 	return i.leaseErr
@@ -158,7 +157,7 @@ func TestProviderProblem_ReportsOnlyProvidersThatDoNotWriteTheStatus(t *testing.
 			"provider bootstrap-k3s does not hold its Lease capi-k3s-bootstrap-system/capk3s-bootstrap",
 		},
 		"scaled to zero": {func(i *installation, _ *clusterv1.Cluster) {
-			i.bootstrap.holder, i.bootstrap.deployment.Spec.Replicas = "", ptr.To[int32](0)
+			i.bootstrap.holder, i.bootstrap.deployment.Spec.Replicas = "", new(int32(0))
 		}, "is scaled to zero. To start it, run: kubectl scale deployment capi-k3s-bootstrap-controller-manager -n capi-k3s-bootstrap-system --replicas=1"},
 		"deleted Deployment": {func(i *installation, _ *clusterv1.Cluster) {
 			i.infrastructure.deployment, i.infrastructure.holder = nil, ""
@@ -174,7 +173,7 @@ func TestProviderProblem_ReportsOnlyProvidersThatDoNotWriteTheStatus(t *testing.
 		"process outside with the Lease": {change: func(i *installation, _ *clusterv1.Cluster) { i.core.deployment, i.controlPlane.deployment = nil, nil }},
 		"process outside without a Lease": {change: func(i *installation, _ *clusterv1.Cluster) {
 			i.core.lease.Name, i.core.deployment.Status = "", appsv1.DeploymentStatus{}
-			i.bootstrap.lease.Name, i.bootstrap.deployment.Spec.Replicas = "", ptr.To[int32](0)
+			i.bootstrap.lease.Name, i.bootstrap.deployment.Spec.Replicas = "", new(int32(0))
 		}},
 		"no leader election": {change: func(i *installation, _ *clusterv1.Cluster) {
 			i.controlPlane.addFlags("--leader-elect=false")

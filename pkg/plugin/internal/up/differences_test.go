@@ -11,7 +11,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/capk3s/capk3s/config"
@@ -116,9 +115,9 @@ func TestReportDifferences_AdviceKeepsTheReplicasAndTheImportCommand(t *testing.
 
 	assert.Empty(t, s.differences(edited))
 	spec := s.controlPlane().Spec
-	assert.Equal(t, ptr.To[int32](3), spec.Replicas)
+	assert.Equal(t, new(int32(3)), spec.Replicas)
 	assert.Contains(t, spec.KThreesConfigSpec.PreK3sCommands, hostops.ImportCommand)
-	assert.Equal(t, ptr.To(true), spec.KThreesConfigSpec.ServerConfig.SecretsEncryption)
+	assert.Equal(t, new(true), spec.KThreesConfigSpec.ServerConfig.SecretsEncryption)
 }
 
 func TestDifferingFields_IgnoresWhatControllersAddOrDrop(t *testing.T) {

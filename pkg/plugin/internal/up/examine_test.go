@@ -14,7 +14,7 @@ import (
 func TestExamine_LogsInOnlyToSomeHostsWhoseUploadHasBegun(t *testing.T) {
 	t.Parallel()
 	x := &examiner{known: stall.Evidence{Stage: stall.Upload}, progress: newProgress(io.Discard)}
-	for _, name := range strings.Fields("a b c d e f g h") {
+	for name := range strings.FieldsSeq("a b c d e f g h") {
 		x.hosts = append(x.hosts, &host{name: name}) // Without a key, a login fails before it connects.
 	}
 	assert.Empty(t, x.examine(t.Context()).Hosts)

@@ -12,7 +12,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/capk3s/capk3s/internal/etcdsnapshot"
@@ -294,7 +293,7 @@ func (r *run) adoptEncryption(ctx context.Context) error {
 	if files.Encrypted == enabled {
 		return nil
 	}
-	b.serverSpec().ServerConfig.SecretsEncryption = ptr.To(files.Encrypted)
+	b.serverSpec().ServerConfig.SecretsEncryption = new(files.Encrypted)
 	if encryption.Enabled(b.serverSpec()) != files.Encrypted {
 		return fmt.Errorf("the snapshot and a drop-in file in %s differ in secrets-encryption: name a backup from the time of the snapshot with --backup", b.file)
 	}

@@ -4,6 +4,7 @@ package node
 
 import (
 	"fmt"
+	"maps"
 	"net"
 	"os"
 	"runtime"
@@ -100,9 +101,7 @@ func (s *Spec) object() *corev1.Node {
 		Spec:   corev1.NodeSpec{ProviderID: s.ProviderID, Taints: s.Taints},
 		Status: s.status(),
 	}
-	for key, value := range s.Labels {
-		node.Labels[key] = value
-	}
+	maps.Copy(node.Labels, s.Labels)
 	return node
 }
 

@@ -139,8 +139,7 @@ func (s *server) reachRemote() (bootstrap.Data, error) {
 // changed a shared file.
 func reconcileFiles(data bootstrap.Data, s *server) error {
 	err := data.Reconcile(s.files)
-	var newer *bootstrap.NewerError
-	if errors.As(err, &newer) {
+	if newer, ok := errors.AsType[*bootstrap.NewerError](err); ok {
 		logrus.Fatal(newer.Error())
 	}
 	return err

@@ -93,8 +93,7 @@ func Run(ctx context.Context, cfg *config.Config) error {
 	if s.external != nil {
 		s.external.Wait(stopTimeout)
 	}
-	var fatal *fatalError
-	if errors.As(context.Cause(ctx), &fatal) {
+	if fatal, ok := errors.AsType[*fatalError](context.Cause(ctx)); ok {
 		return fatal.error
 	}
 	return nil

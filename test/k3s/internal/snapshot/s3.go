@@ -98,7 +98,7 @@ func transport(settings config.S3) (*http.Transport, error) {
 func endpointCAs(bundles string) (*x509.CertPool, error) {
 	pool := x509.NewCertPool()
 	loaded := false
-	for _, bundle := range strings.Fields(bundles) {
+	for bundle := range strings.FieldsSeq(bundles) {
 		content, err := base64.StdEncoding.DecodeString(bundle)
 		if err != nil {
 			content, err = os.ReadFile(bundle)

@@ -34,7 +34,7 @@ func (s *Supervisor) servingKubeletCert(w http.ResponseWriter, r *http.Request, 
 	}
 	names := []string{node, "localhost", "127.0.0.1"}
 	if addresses := r.Header.Get("k3s-Node-IP"); addresses != "" {
-		for _, address := range strings.Split(addresses, ",") {
+		for address := range strings.SplitSeq(addresses, ",") {
 			if net.ParseIP(address) == nil {
 				sendError(w, r, http.StatusInternalServerError, fmt.Errorf("invalid node IP address %s", address))
 				return
