@@ -40,6 +40,27 @@ func TestBackup_WarnsThatRecipientsOverrideThePassphrase(t *testing.T) {
 	assert.Zero(t, b.restore(t).code)
 }
 
+// Older versions of age-keygen create X25519 keys. The fixture's key is post-quantum.
+func TestBackup_AcceptsAnX25519KeyButNotBothKinds(t *testing.T) {
+	t.Parallel()
+	b := newBackupFixture(t)
+	classic, err := age.GenerateX25519Identity() //nolint:staticcheck // Users still have such keys.
+	require.NoError(t, err)
+	require.NoError(t, os.WriteFile(b.identity, []byte(classic.String()), 0o600))
+	b.file += ".new"
+	args := []string{"backup", "c", "--file", b.file, "--recipient", classic.Recipient().String()}
+
+	r := b.run(t, append(args, "--recipient", b.recipient)...)
+	assert.NotZero(t, r.code)
+	assert.Contains(t, r.err, "can't mix post-quantum and classic recipients")
+	assert.NoFileExists(t, b.file)
+
+	r = b.run(t, args...)
+	require.Zero(t, r.code, r.err)
+	r = b.restore(t)
+	assert.Zero(t, r.code, r.err)
+}
+
 func TestBackup_RestoresOverTheSameTokenInADifferentForm(t *testing.T) {
 	t.Parallel()
 	b := newBackupFixture(t)

@@ -291,7 +291,7 @@ func TestBackup_RestoresNothingOutsideOfTheNamespace(t *testing.T) {
 	b := newBackupFixture(t)
 	private, err := os.ReadFile(b.identity)
 	require.NoError(t, err)
-	identity, err := age.ParseX25519Identity(string(private))
+	identity, err := age.ParseHybridIdentity(string(private))
 	require.NoError(t, err)
 	file, err := os.Create(b.file)
 	require.NoError(t, err)

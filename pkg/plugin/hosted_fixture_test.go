@@ -124,7 +124,7 @@ func (h *hostedFixture) pod(t *testing.T, name, controlPlane string) *corev1.Pod
 // withBackupKey returns a backup fixture with a new key, and without a backup file yet.
 func (f *fixture) withBackupKey(t *testing.T) *backupFixture {
 	t.Helper()
-	identity, err := age.GenerateX25519Identity()
+	identity, err := age.GenerateHybridIdentity()
 	require.NoError(t, err)
 	directory := t.TempDir()
 	b := &backupFixture{fixture: f, file: filepath.Join(directory, "c.age"), identity: filepath.Join(directory, "key.txt"), recipient: identity.Recipient().String()}

@@ -71,27 +71,39 @@ func countObjects(file string, identities ...age.Identity) (int, error) {
 }
 
 func TestFile_OpensArmorAndKeysAsEditorsSaveThem(t *testing.T) {
-	identity, err := age.GenerateX25519Identity()
+	postQuantum, err := age.GenerateHybridIdentity()
 	require.NoError(t, err)
-	armored := &bytes.Buffer{}
-	writeAll(t, armor.NewWriter(armored), encrypt(t, list, identity.Recipient()))
-	for name, file := range savedForms(armored.String() + "\n") {
-		identities, err := backupfile.ParseIdentities([]byte(savedForms("# created: today\n" + identity.String() + "\n")[name]))
-		require.NoError(t, err, name)
-		count, err := countObjects(file, identities...)
-		require.NoError(t, err, name)
-		assert.Equal(t, 2, count, name)
+	classic, err := age.GenerateX25519Identity() //nolint:staticcheck // Users still have such keys.
+	require.NoError(t, err)
+	for kind, key := range map[string]struct {
+		private, public string
+		recipient       age.Recipient
+	}{
+		"post-quantum": {postQuantum.String(), postQuantum.Recipient().String(), postQuantum.Recipient()},
+		"X25519":       {classic.String(), classic.Recipient().String(), classic.Recipient()},
+	} {
+		t.Run(kind, func(t *testing.T) {
+			armored := &bytes.Buffer{}
+			writeAll(t, armor.NewWriter(armored), encrypt(t, list, key.recipient))
+			for name, file := range savedForms(armored.String() + "\n") {
+				identities, err := backupfile.ParseIdentities([]byte(savedForms("# created: today\n" + key.private + "\n")[name]))
+				require.NoError(t, err, name)
+				count, err := countObjects(file, identities...)
+				require.NoError(t, err, name)
+				assert.Equal(t, 2, count, name)
 
-		recipients, err := backupfile.ParseRecipients([]byte(savedForms(identity.Recipient().String() + "\n")[name]))
-		require.NoError(t, err, name)
-		assert.Equal(t, []age.Recipient{identity.Recipient()}, recipients, name)
+				recipients, err := backupfile.ParseRecipients([]byte(savedForms(key.public + "\n")[name]))
+				require.NoError(t, err, name)
+				assert.Equal(t, []age.Recipient{key.recipient}, recipients, name)
+			}
+		})
 	}
 	_, err = backupfile.ParseRecipients([]byte("\nage1" + secret))
 	assert.EqualError(t, err, "line 2 is not an age public key (age1...)")
 }
 
 func TestFile_NamesTheDefectAndQuotesNothing(t *testing.T) {
-	identity, err := age.GenerateX25519Identity()
+	identity, err := age.GenerateHybridIdentity()
 	require.NoError(t, err)
 	to := identity.Recipient()
 	good := encrypt(t, list, to)

@@ -15,14 +15,15 @@ import (
 	"github.com/capk3s/capk3s/internal/input"
 )
 
-// ParseRecipients returns the public keys in the content of a file or a flag.
+// ParseRecipients returns the public keys in the content of a file or a flag. It accepts post-quantum and X25519 keys.
 func ParseRecipients(content []byte) ([]age.Recipient, error) {
+	//nolint:staticcheck // The replacement rejects X25519 keys, which scheduled backups use and older versions of age-keygen create.
 	return parseKeys(content, age.ParseRecipients, "age public key (age1...)")
 }
 
 // ParseIdentities returns the private keys in the content of a file.
 func ParseIdentities(content []byte) ([]age.Identity, error) {
-	return parseKeys(content, age.ParseIdentities, "age private key (AGE-SECRET-KEY-1...)")
+	return parseKeys(content, age.ParseIdentities, "age private key (AGE-SECRET-KEY-...)")
 }
 
 // parseKeys parses one line at a time, so that an error can give the line number instead of age's message, which may quote a key.

@@ -31,7 +31,7 @@ import (
 func (s *site) decrypt(file string) string {
 	key, err := os.ReadFile(s.path("key.txt"))
 	require.NoError(s.t, err)
-	identity, err := age.ParseX25519Identity(string(key))
+	identity, err := age.ParseHybridIdentity(string(key))
 	require.NoError(s.t, err)
 	encrypted, err := os.Open(file)
 	require.NoError(s.t, err)
@@ -189,7 +189,7 @@ func newSnapshotServer(t testing.TB, megabytes int) (*session, *host) {
 	h.signers = append(h.signers, userKey)
 	t.Cleanup(h.disconnect)
 
-	identity, err := age.GenerateX25519Identity()
+	identity, err := age.GenerateX25519Identity() //nolint:staticcheck // Users still have such keys. The other tests use post-quantum ones.
 	require.NoError(t, err)
 	file, s, cmd := filepath.Join(t.TempDir(), "key.txt"), &session{}, &cobra.Command{}
 	require.NoError(t, os.WriteFile(file, []byte(identity.String()), 0o600))

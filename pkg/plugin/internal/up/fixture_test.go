@@ -88,7 +88,7 @@ func newSite(t *testing.T, hosts int) *site {
 	t.Helper()
 	s := &site{network: &network{userKey: sshserver.NewKey(t)}, t: t, directory: t.TempDir(), cache: t.TempDir(), namespace: env.Namespace(t)}
 	s.running.Store(true)
-	identity, err := age.GenerateX25519Identity()
+	identity, err := age.GenerateHybridIdentity()
 	require.NoError(t, err)
 	hostKey, sshConfig := fixedHostKey(t), ""
 	for n := 1; n <= hosts; n++ {
