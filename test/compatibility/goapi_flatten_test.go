@@ -1,6 +1,7 @@
 package compatibility
 
 import (
+	"cmp"
 	"fmt"
 	"go/token"
 	"go/types"
@@ -9,8 +10,8 @@ import (
 	"strings"
 )
 
-// flatPrefix matches the start of each name in a flattened package. It makes the name exported, and sorts it.
-var flatPrefix = regexp.MustCompile(`API\d+:`)
+// flatPrefix matches the start of each name in a flattened package. It sorts the name, and makes it exported if users can write it.
+var flatPrefix = regexp.MustCompile(`(API|api)\d+:`)
 
 // flatten copies the API of a module into one package, with names such as "API007:pkg/token.Lookup".
 //
@@ -20,7 +21,10 @@ var flatPrefix = regexp.MustCompile(`API\d+:`)
 // The number is the package's position in order, which must be the same for both sides. apidiff visits names alphabetically
 // and pairs a type with the first counterpart that it meets, so a type must come before the packages that use it.
 func flatten(m *module, order []string) *types.Package {
-	f := flattener{order: order, pkg: types.NewPackage("api", "api"), named: map[*types.Named]*types.Named{}}
+	f := flattener{
+		order: order, importable: m.importable, pkg: types.NewPackage("api", "api"),
+		named: map[*types.Named]*types.Named{}, parameters: map[*types.TypeParam]*types.TypeParam{},
+	}
 	for _, pkg := range m.importable {
 		for _, name := range pkg.Scope().Names() {
 			if object := pkg.Scope().Lookup(name); object.Exported() {
@@ -32,14 +36,20 @@ func flatten(m *module, order []string) *types.Package {
 }
 
 type flattener struct {
-	order []string
-	pkg   *types.Package
-	named map[*types.Named]*types.Named
+	order      []string
+	importable []*types.Package
+	pkg        *types.Package
+	// named and parameters map each original to its copy.
+	named      map[*types.Named]*types.Named
+	parameters map[*types.TypeParam]*types.TypeParam
 }
 
 func (f flattener) name(object types.Object) string {
-	path := object.Pkg().Path()
-	return fmt.Sprintf("API%03d:%s.%s", slices.Index(f.order, path)+1, strings.TrimPrefix(path, modulePrefix), object.Name())
+	path, prefix := object.Pkg().Path(), "API"
+	if !object.Exported() || !slices.Contains(f.importable, object.Pkg()) {
+		prefix = "api" // apidiff expects to find each exported type in the package's scope.
+	}
+	return fmt.Sprintf("%s%03d:%s.%s", prefix, slices.Index(f.order, path)+1, strings.TrimPrefix(path, modulePrefix), object.Name())
 }
 
 func isOwn(pkg *types.Package) bool { return pkg != nil && strings.HasPrefix(pkg.Path(), modulePrefix) }
@@ -78,7 +88,7 @@ func (f flattener) typ(t types.Type) types.Type {
 	case *types.Chan:
 		return types.NewChan(t.Dir(), f.typ(t.Elem()))
 	case *types.Signature:
-		return f.signature(nil, t)
+		return f.signature(nil, nil, t)
 	case *types.Struct:
 		fields, tags := make([]*types.Var, t.NumFields()), make([]string, t.NumFields())
 		for i, field := range slices.Collect(t.Fields()) {
@@ -89,9 +99,24 @@ func (f flattener) typ(t types.Type) types.Type {
 		return f.iface(nil, t)
 	case *types.Named:
 		return f.defined(t)
-	default: // apidiff compares basic types by kind, and type parameters by index.
+	case *types.TypeParam:
+		return cmp.Or(f.parameters[t], t)
+	default: // apidiff compares basic types by kind.
 		return t
 	}
+}
+
+// declare copies a list of type parameters. Call it before copying the types that use them, because apidiff compares them by identity.
+func (f flattener) declare(list *types.TypeParamList) []*types.TypeParam {
+	var copies []*types.TypeParam
+	for p := range list.TypeParams() {
+		f.parameters[p] = types.NewTypeParam(types.NewTypeName(token.NoPos, f.pkg, p.Obj().Name(), nil), nil)
+		copies = append(copies, f.parameters[p])
+	}
+	for i, p := range copies {
+		p.SetConstraint(f.typ(list.At(i).Constraint()))
+	}
+	return copies
 }
 
 func (f flattener) defined(t *types.Named) types.Type {
@@ -111,22 +136,15 @@ func (f flattener) defined(t *types.Named) types.Type {
 	}
 	flat := types.NewNamed(types.NewTypeName(token.NoPos, f.pkg, f.name(t.Obj()), nil), nil, nil)
 	f.named[t] = flat
-	var parameters []*types.TypeParam
-	for p := range t.TypeParams().TypeParams() {
-		parameters = append(parameters, types.NewTypeParam(types.NewTypeName(token.NoPos, f.pkg, p.Obj().Name(), nil), f.typ(p.Constraint())))
-	}
-	flat.SetTypeParams(parameters)
+	flat.SetTypeParams(f.declare(t.TypeParams()))
 	if iface, ok := t.Underlying().(*types.Interface); ok {
 		flat.SetUnderlying(f.iface(flat, iface))
 	} else {
 		flat.SetUnderlying(f.typ(t.Underlying()))
 	}
 	for method := range t.Methods() {
-		var receiver types.Type = flat
-		if _, pointer := types.Unalias(method.Signature().Recv().Type()).(*types.Pointer); pointer {
-			receiver = types.NewPointer(flat)
-		}
-		flat.AddMethod(f.method(receiver, method))
+		parameters := f.declare(method.Signature().RecvTypeParams())
+		flat.AddMethod(f.method(f.typ(method.Signature().Recv().Type()), parameters, method))
 	}
 	return flat
 }
@@ -138,12 +156,12 @@ func (f flattener) iface(receiver types.Type, t *types.Interface) types.Type {
 	}
 	var methods []*types.Func
 	for method := range t.Methods() {
-		methods = append(methods, f.method(receiver, method))
+		methods = append(methods, f.method(receiver, nil, method))
 	}
 	return types.NewInterfaceType(methods, nil).Complete()
 }
 
-func (f flattener) method(receiver types.Type, method *types.Func) *types.Func {
+func (f flattener) method(receiver types.Type, receiverParameters []*types.TypeParam, method *types.Func) *types.Func {
 	var variable *types.Var
 	if receiver != nil {
 		variable = types.NewParam(token.NoPos, f.pkg, "", receiver)
@@ -152,10 +170,11 @@ func (f flattener) method(receiver types.Type, method *types.Func) *types.Func {
 	if !method.Exported() && !isOwn(method.Pkg()) {
 		pkg = method.Pkg()
 	}
-	return types.NewFunc(token.NoPos, pkg, method.Name(), f.signature(variable, method.Signature()))
+	return types.NewFunc(token.NoPos, pkg, method.Name(), f.signature(variable, receiverParameters, method.Signature()))
 }
 
-func (f flattener) signature(receiver *types.Var, t *types.Signature) *types.Signature {
+func (f flattener) signature(receiver *types.Var, receiverParameters []*types.TypeParam, t *types.Signature) *types.Signature {
+	parameters := f.declare(t.TypeParams())
 	tuple := func(t *types.Tuple) *types.Tuple {
 		var variables []*types.Var
 		for v := range t.Variables() {
@@ -163,5 +182,5 @@ func (f flattener) signature(receiver *types.Var, t *types.Signature) *types.Sig
 		}
 		return types.NewTuple(variables...)
 	}
-	return types.NewSignatureType(receiver, nil, nil, tuple(t.Params()), tuple(t.Results()), t.Variadic())
+	return types.NewSignatureType(receiver, receiverParameters, parameters, tuple(t.Params()), tuple(t.Results()), t.Variadic())
 }

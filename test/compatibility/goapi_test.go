@@ -36,7 +36,7 @@ func TestGoAPIBreaks_FollowsAliasesAcrossPackages(t *testing.T) {
 	t.Parallel()
 	const (
 		declarations = "type T struct{ Name string }; func (*T) Close() error; type Box[V any] struct{ Value V }; func (Box[V]) Get() V"
-		users        = `; func New() *T; var Names Box[T]; const Key = "key"; type Closer interface{ Close() error }`
+		users        = `; func New() *T; var Names Box[T]; const Key = "key"; type Closer interface{ Close() error }; func First[V any]([]V) V { panic(0) }`
 		aliases      = `import "` + modulePrefix + `pkg/internal/b"; type T = b.T; type Box[V any] = b.Box[V]`
 	)
 	edit := func(text, from, to string) string { return strings.Replace(text, from, to, 1) }
@@ -65,13 +65,31 @@ func TestGoAPIBreaks_FollowsAliasesAcrossPackages(t *testing.T) {
 			a: declarations + edit(users, "error }", "error; Open() }"), want: []string{"pkg/a.Closer.Open: added"},
 		},
 		"generic type that loses a method": {
-			a: edit(declarations, "Get", "get") + users, want: []string{"pkg/a.Box[V any].Get: removed", "pkg/a.Box[pkg/a.T].Get: removed"},
+			a: edit(declarations, "Get", "get") + users, want: []string{"pkg/a.Box[V].Get: removed"},
+		},
+		"new result of a generic function": {
+			a:    declarations + edit(users, "([]V) V", "([]V) *V"),
+			want: []string{"pkg/a.First: changed from func[V interface{}]([]V) V to func[V interface{}]([]V) *V"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			assert.ElementsMatch(t, tc.want, goAPIBreaks(released, moduleOf(t, map[string]string{"pkg/a": tc.a, "pkg/internal/b": tc.b})))
 		})
 	}
+}
+
+func TestGoAPIBreaks_ComparesAnInternalTypeBehindAnAlias(t *testing.T) {
+	t.Parallel()
+	version := func(name, fields string) *module {
+		return moduleOf(t, map[string]string{
+			"pkg/a":          `import "` + modulePrefix + `pkg/internal/b"; type T = b.` + name,
+			"pkg/internal/b": "type " + name + " struct{ " + fields + " }",
+		})
+	}
+	released := version("T", "Name string")
+	assert.Empty(t, goAPIBreaks(released, version("T", "Name string")))
+	assert.Empty(t, goAPIBreaks(released, version("Renamed", "Name string")))
+	assert.Equal(t, []string{"pkg/internal/b.T.Name: removed"}, goAPIBreaks(released, version("T", "")))
 }
 
 // moduleOf loads a module that has the given declarations in each directory.
