@@ -92,7 +92,7 @@ docker-deps:
 	@$(BINARIES)/deps.sh docker
 
 docker-binaries: $(DEBIAN_STAMP) pinned-binaries $(DOCKER_COMPONENTS) release-test-inputs
-	$(call build,test/capispecs,the docker provider,capd-manager,-ldflags '$(CAPI_LDFLAGS)' sigs.k8s.io/cluster-api/test/infrastructure/docker)
+	$(call build,$(BINARIES)/capi,the docker provider,capd-manager,-ldflags '$(CAPI_LDFLAGS)' sigs.k8s.io/cluster-api/test/infrastructure/docker)
 
 $(DEBIAN_STAMP): | docker-deps
 	@$(BINARIES)/debian.sh $(@D)

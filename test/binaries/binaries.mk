@@ -125,7 +125,7 @@ $(CAPI_COMPONENTS): | any-kubernetes
 	@$(call rendered,sigs.k8s.io/cluster-api,capi,core/config)
 
 $(DOCKER_COMPONENTS): $(CAPI_COMPONENTS)
-	@$(call rendered,sigs.k8s.io/cluster-api/test,../capispecs,infrastructure/docker/config)
+	@$(call rendered,sigs.k8s.io/cluster-api/test,capi,infrastructure/docker/config)
 
 $(CERT_MANAGER_CRDS):
 	@mkdir -p $(@D)
