@@ -27,6 +27,7 @@ const (
 	compactRetain   = 1000
 	compactBatch    = 1000
 	pollBatch       = 500
+	pollInterval    = time.Second
 	dialTimeout     = 5 * time.Second
 
 	// etcdVersion is what kine calls itself, so that kube-apiserver uses watches as with etcd.
@@ -79,6 +80,7 @@ func Open(ctx context.Context, server *config.Server, serverDir string) (*Extern
 		CompactMinRetain:    compactRetain,
 		CompactBatchSize:    compactBatch,
 		PollBatchSize:       pollBatch,
+		PollInterval:        pollInterval,
 	})
 	if err != nil {
 		return nil, fmt.Errorf("creating storage endpoint: %w", err)
