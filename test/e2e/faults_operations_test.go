@@ -28,8 +28,9 @@ func (c *faultCluster) play(round faults.Round) {
 	c.t.Logf("the fault begins after %s and lasts %s", round.After, round.Lasts)
 	var end func()
 	if round.Mistake != "" {
-		// Without a spare machine, a rollout deletes a server first.
-		if round.Servers > 1 {
+		// Without a spare machine, a rollout deletes a server first. The API allows that only with three replicas, and a
+		// scaling round goes down to one.
+		if round.Servers > 1 && round.Operation != faults.Scaling {
 			c.setMaxSurge(round.Server % 2)
 			defer c.setMaxSurge(1)
 		}
