@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"context"
 	"regexp"
 	"strings"
 	"testing"
@@ -10,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/test/quickstart"
 )
 
@@ -65,6 +67,14 @@ func (s *dockerSuite) testFirstCluster(t *testing.T) {
 		c.run(command)
 		c.requireRecovered(want, token)
 		assert.Empty(c.t, c.keysIn(c.snapshotOf("host-3")))
+	})
+	// "up" reads a log only during a stall. The next scenario checks that this leaves no file on the host.
+	c.scenario(t, "reading a log through a server", func() {
+		server := hostops.Shell(func(_ context.Context, script string) (string, error) { return c.docker("exec", "host-1", "sh", "-c", script), nil })
+		pod := c.run("kubectl get pods --namespace=capi-system --field-selector=status.phase=Running --output=jsonpath={.items[0].metadata.name}")
+		lines, err := server.ReadLog(c.t.Context(), "capi-system", pod, "manager", false)
+		require.NoError(c.t, err)
+		assert.NotEmpty(c.t, lines)
 	})
 	c.scenario(t, "down", func() { c.requireRemoved(hosts...) })
 	requireNoRequestForbidden(t, s.engine)

@@ -20,7 +20,7 @@ describe() {
 
 # is_ready KUBECTL-FLAG... reports whether the API server can use its datastore.
 is_ready() {
-	NO_PROXY='*' timeout 20 k3s kubectl --kubeconfig "$data/server/cred/admin.kubeconfig" --request-timeout=10s "$@" get --raw /readyz >/dev/null 2>&1
+	server_kubectl "$@" get --raw /readyz >/dev/null
 }
 
 is_k3s_running() {

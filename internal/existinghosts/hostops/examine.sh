@@ -63,10 +63,6 @@ examine_host() {
 	timeout 15 du -sk "$data/agent/containerd/io.containerd.content.v1.content" 2>/dev/null | cut -f 1 | report_lines images
 }
 
-server_kubectl() {
-	NO_PROXY='*' timeout 20 k3s kubectl --kubeconfig "$data/server/cred/admin.kubeconfig" --request-timeout=10s "$@" 2>/dev/null
-}
-
 # read_list PATH reports a list from the server's own API as one line of JSON.
 read_list() {
 	report list "$(server_kubectl get --raw "$1" | head -c 4000000 | tr -d '\n')"

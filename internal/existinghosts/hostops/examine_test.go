@@ -42,3 +42,18 @@ func TestExamine_ReportsOnlyKnownLinesWithEachShell(t *testing.T) {
 		assert.Equal(t, want, found, h.Shell)
 	}
 }
+
+func TestReadLog_LeavesNoCacheOnTheHost(t *testing.T) {
+	t.Parallel()
+	h := taskhost.NewUnused(t)
+	// Like kubectl, the stand-in caches the API's discovery documents, and continues if it cannot write them.
+	h.Tool("k3s", `cache=/var/root/.kube/cache
+for argument; do case $argument in --cache-dir=?*) cache=${argument#*=} ;; esac; done
+mkdir -p "$cache/discovery" && touch "$cache/discovery/servergroups.json"
+echo crashed`)
+	before := h.Files("/etc", "/var")
+	lines, err := shellOf(h).ReadLog(t.Context(), "kube-system", "kube-vip", "kube-vip", false)
+	require.NoError(t, err)
+	assert.Equal(t, []string{"crashed"}, lines)
+	assert.Equal(t, before, h.Files("/etc", "/var"))
+}

@@ -18,6 +18,11 @@ read_settings() {
 	PATH=$bin:$PATH:/opt/bin
 }
 
+# server_kubectl ARGUMENT... runs kubectl against the server's own API. Its cache is disabled, because no cleanup would remove it from root's home.
+server_kubectl() {
+	NO_PROXY='*' timeout 20 k3s kubectl --kubeconfig "$data/server/cred/admin.kubeconfig" --cache-dir=/dev/null --request-timeout=10s "$@" 2>/dev/null
+}
+
 # each_service SYSTEMD-FUNCTION OPENRC-FUNCTION accepts a service that a running cleanup removes meanwhile.
 each_service() {
 	for service in k3s k3s-agent; do
