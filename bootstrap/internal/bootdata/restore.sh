@@ -98,7 +98,7 @@ esac
 
 # A restored Node with this machine's name would keep its old provider ID. Delete it before the kubelet starts.
 kube() {
-	k3s kubectl --kubeconfig "$data/server/cred/admin.kubeconfig" --request-timeout=10s "$@" node "$node"
+	k3s kubectl --kubeconfig "$data/server/cred/admin.kubeconfig" --cache-dir=/dev/null --request-timeout=10s "$@" node "$node"
 }
 node=$(sed 's/-[^-]*$//' "$data/server/db/etcd/name" || true)
 if grep -qsF "/minions/$node" "$data/server/db/etcd/member/snap/db"; then
