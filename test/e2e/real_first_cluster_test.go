@@ -70,7 +70,9 @@ func (s *dockerSuite) testFirstCluster(t *testing.T) {
 	})
 	// "up" reads a log only during a stall. The next scenario checks that this leaves no file on the host.
 	c.scenario(t, "reading a log through a server", func() {
-		server := hostops.Shell(func(_ context.Context, script string) (string, error) { return c.docker("exec", "host-1", "sh", "-c", script), nil })
+		server := hostops.Shell(func(_ context.Context, script string) (string, error) {
+			return c.docker("exec", "host-1", "sh", "-c", script), nil
+		})
 		pod := c.run("kubectl get pods --namespace=capi-system --field-selector=status.phase=Running --output=jsonpath={.items[0].metadata.name}")
 		lines, err := server.ReadLog(c.t.Context(), "capi-system", pod, "manager", false)
 		require.NoError(c.t, err)
