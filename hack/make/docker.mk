@@ -20,7 +20,7 @@ DEBIAN_STAMP := $(CAPK3S_CACHE)/docker/stamp-$(firstword $(shell cksum $(BINARIE
 VM_STAMP := $(CAPK3S_CACHE)/vm/stamp-$(firstword $(shell cksum $(BINARIES)/vm.sh))
 CLOUD_INIT_STAMP := $(CAPK3S_CACHE)/cloud-init/stamp-$(firstword $(shell cksum $(BINARIES)/cloud-init.sh))
 
-.PHONY: test-docker test-real test-vm test-cloud-init vm-deps test-faults bench-real docker-deps docker-binaries real-inputs
+.PHONY: test-docker test-real test-vm test-cloud-init vm-deps test-faults bench-real docker-deps docker-binaries real-inputs up-previous-modules
 # An ordinary user's PATH may lack the directories of iptables and ldconfig.
 test-docker test-real test-vm test-faults bench-real: export override PATH := $(PATH):/usr/sbin:/sbin
 
@@ -39,7 +39,7 @@ test-docker: test-real
 endif
 
 test-real test-vm test-faults bench-real: export override K3S_DIR := $(abspath $(or $(K3S_DIR),$(DOWNLOADED_K3S)))
-test-real: $(if $(IS_ROOT),real-inputs) ## Run every feature on the docker provider with a real K3s, as root (K3S_DIR=, GROUP=)
+test-real: $(if $(IS_ROOT),real-inputs up-previous-modules) ## Run every feature on the docker provider with a real K3s, as root (K3S_DIR=, GROUP=)
 	$(call docker_test,5h,^TestReal$$/^($(or $(GROUP),.*))$$)
 
 # VM_ACCELERATOR=tcg emulates the processor although there is KVM, which gives a slow host.
@@ -70,6 +70,10 @@ bench-real: $(if $(IS_ROOT),real-inputs) ## Measure each operation on a real K3s
 
 real-inputs: deps docker-deps docker-binaries pod-binaries
 real-inputs: $(if $(K3S_DIR),,$(DOWNLOADED_K3S)/install.sh $(QUICK_START_K3S:%=$(DOWNLOADED_K3S)/%/k3s))
+
+# The group up-previous builds this release inside the test environment. The other groups do not need the Git history.
+up-previous-modules:
+	@if echo up-previous | grep -Eqx '$(or $(GROUP),.*)'; then go run ./test/releases/cmd/build --release=v0.9.0 --modules-only; fi
 
 $(DOWNLOADED_K3S)/install.sh:
 	@curl -fsSL --retry 3 --create-dirs --output $@ $(K3S_INSTALL_SCRIPT)

@@ -55,6 +55,21 @@ func (r Release) Build(ctx context.Context) (*Build, error) {
 	return build, nil
 }
 
+// DownloadModules downloads the Go modules with which the release's "make up" builds its binaries and clusterctl. Go cannot
+// download modules inside the test environment, and the release may require different versions than the checkout.
+func (r Release) DownloadModules(ctx context.Context) error {
+	source, err := r.Source(ctx)
+	if err != nil {
+		return err
+	}
+	for _, module := range []string{".", "test/binaries/capi"} {
+		if _, err := run(ctx, filepath.Join(source, module), nil, "go", "mod", "download"); err != nil {
+			return fmt.Errorf("downloading the modules of release %s: %w", r.Version, err)
+		}
+	}
+	return nil
+}
+
 func (r Release) build(ctx context.Context, source, dir string) error {
 	if _, err := run(ctx, source, nil, "go", "build", "-trimpath", "-buildvcs=false", "-o", filepath.Join(dir, operatorName), "."); err != nil {
 		return err
