@@ -35,7 +35,11 @@ const (
 
 	// The processor has neither AES nor AVX, and the kernel no mitigations of speculative execution, because those are slow to emulate.
 	vmProcessor     = "Nehalem"
-	vmKernelOptions = "root=/dev/vda rw console=ttyS0 net.ifnames=0 quiet mitigations=off tsc=reliable"
+	vmKernelOptions = "root=/dev/vda rw console=ttyS0 net.ifnames=0 quiet mitigations=off tsc=reliable " + vmRebootOnCrash
+
+	// vmRebootOnCrash applies from the start of a boot what the kubelet sets later. While the kernel patches its own code, an emulated
+	// processor of QEMU 7.2 occasionally runs the previous code, and the guest crashes with "Oops: int3".
+	vmRebootOnCrash = "oops=panic panic=1"
 
 	// bootPatience is enough for emulation on a busy computer.
 	bootPatience = 10 * time.Minute
