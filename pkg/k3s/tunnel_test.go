@@ -23,6 +23,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"github.com/capk3s/capk3s/test/envtest/authority"
+	"github.com/capk3s/capk3s/test/fakek3s"
 )
 
 // tunnelCluster is a control plane endpoint that handles CONNECT like K3s, and a client for it.
@@ -73,19 +74,15 @@ func (c *tunnelCluster) server(t *testing.T, address netip.AddrPort) *Supervisor
 	return s
 }
 
-// serveTunnel connects the caller to target. It writes the status before it hijacks the connection, as K3s does, so the response is
-// declared to be chunked.
+// serveTunnel connects the caller to target, and responds as K3s does.
 func serveTunnel(t *testing.T, w http.ResponseWriter, target string) {
 	backend, err := net.Dial("tcp", target)
 	if err != nil {
 		w.WriteHeader(http.StatusBadGateway)
 		return
 	}
-	w.WriteHeader(http.StatusOK)
-	caller, buffered, err := http.NewResponseController(w).Hijack()
+	caller, err := fakek3s.AcceptTunnel(w)
 	assert.NoError(t, err)
-	// The HTTP server may have read the first bytes of the tunnel already.
-	_, _ = io.CopyN(backend, buffered, int64(buffered.Reader.Buffered()))
 	relay(caller, backend)
 }
 

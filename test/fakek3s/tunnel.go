@@ -3,10 +3,12 @@ package fakek3s
 import (
 	"context"
 	"crypto/tls"
+	"fmt"
 	"io"
 	"net"
 	"net/http"
 	"slices"
+	"time"
 )
 
 const supervisorPort = "6443"
@@ -26,12 +28,26 @@ func (c *Cluster) serveTunnel(w http.ResponseWriter, r *http.Request, _ *server)
 		sendError(w, r, http.StatusBadGateway, "dial tcp "+r.Host+": connect: connection refused")
 		return
 	}
-	w.WriteHeader(http.StatusOK)
+	if conn, err := AcceptTunnel(w); err == nil {
+		go serve(conn, c.servers[i])
+	}
+}
+
+// AcceptTunnel responds to a CONNECT request with status 200, and returns the connection.
+//
+// The response is declared to be chunked although raw bytes follow, as in a K3s that was built with Go 1.26 or earlier. A client that
+// reads or closes that body consumes the tunnel. net/http omits the header since Go 1.27, so it cannot write this response.
+func AcceptTunnel(w http.ResponseWriter) (net.Conn, error) {
 	conn, buffer, err := http.NewResponseController(w).Hijack()
 	if err != nil {
-		return
+		return nil, err
 	}
-	go serve(bufferedConn{conn, buffer}, c.servers[i])
+	date := time.Now().UTC().Format(http.TimeFormat)
+	if _, err := fmt.Fprintf(conn, "HTTP/1.1 200 OK\r\nDate: %s\r\nTransfer-Encoding: chunked\r\n\r\n", date); err != nil {
+		_ = conn.Close()
+		return nil, err
+	}
+	return bufferedConn{conn, buffer}, nil
 }
 
 // serveSupervisor serves one server's own port on a connection, in the background.

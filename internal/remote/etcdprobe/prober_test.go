@@ -81,8 +81,7 @@ func respond(code int) http.HandlerFunc {
 // accept opens a tunnel, and closes it after serve has returned.
 func accept(serve func(net.Conn)) http.HandlerFunc {
 	return func(w http.ResponseWriter, _ *http.Request) {
-		w.WriteHeader(http.StatusOK)
-		if conn, _, err := http.NewResponseController(w).Hijack(); err == nil {
+		if conn, err := fakek3s.AcceptTunnel(w); err == nil {
 			defer conn.Close()
 			serve(conn)
 		}

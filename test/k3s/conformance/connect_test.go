@@ -5,8 +5,10 @@ package conformance
 import (
 	"bufio"
 	"crypto/tls"
+	"debug/buildinfo"
 	"encoding/base64"
 	"fmt"
+	"go/version"
 	"net"
 	"testing"
 
@@ -21,7 +23,7 @@ func connectRows(t *testing.T, server, other *machine) {
 		conn, reader, got := connect(t, server, admin, "", target)
 		require.Equal(t, 200, got.Code, target)
 		assert.NotEmpty(t, got.Header.Get("Date"))
-		assert.Equal(t, "chunked", got.Header.Get("Transfer-Encoding"))
+		assert.Equal(t, tunnelEncoding(t), got.Header.Get("Transfer-Encoding"))
 		peer := etcdThrough(t, server, conn, reader)
 		assert.Equal(t, "etcd-server", peer, target)
 	}
@@ -64,6 +66,18 @@ func connectRows(t *testing.T, server, other *machine) {
 	require.NoError(t, err)
 	assert.Equal(t, "h2", conn.ConnectionState().NegotiatedProtocol, "a client that offers h2 gets it")
 	_ = conn.Close()
+}
+
+// tunnelEncoding returns the Transfer-Encoding that the binary declares when it opens a tunnel. The header comes from net/http, which
+// omits it since Go 1.27. The emulator always sends it, because that form is the harder one for a client.
+func tunnelEncoding(t *testing.T) string {
+	t.Helper()
+	build, err := buildinfo.ReadFile(binary)
+	require.NoError(t, err)
+	if emulated || version.Compare(build.GoVersion, "go1.27") < 0 {
+		return "chunked"
+	}
+	return ""
 }
 
 // etcdThrough does etcd's TLS handshake through a connection, and returns the

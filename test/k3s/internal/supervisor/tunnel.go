@@ -3,10 +3,12 @@ package supervisor
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"net"
 	"net/http"
 	"strings"
+	"time"
 
 	"github.com/rancher/remotedialer"
 	"github.com/sirupsen/logrus"
@@ -52,10 +54,15 @@ func (t *tunnel) dial(w http.ResponseWriter, r *http.Request, _ *identity) {
 		sendError(w, r, http.StatusInternalServerError, errors.New("hijacking not supported"))
 		return
 	}
-	w.WriteHeader(http.StatusOK)
 	conn, buffered, err := hijacker.Hijack()
 	if err != nil {
 		logrus.Debugf("Failed to take over CONNECT connection: %v", err)
+		return
+	}
+	// A K3s that was built with Go 1.26 or earlier declares the response to be chunked. net/http omits that header since Go 1.27.
+	date := time.Now().UTC().Format(http.TimeFormat)
+	if _, err := fmt.Fprintf(conn, "HTTP/1.1 200 OK\r\nDate: %s\r\nTransfer-Encoding: chunked\r\n\r\n", date); err != nil {
+		_ = conn.Close()
 		return
 	}
 	done := make(chan struct{})
