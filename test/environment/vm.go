@@ -37,8 +37,8 @@ const (
 	vmProcessor     = "Nehalem"
 	vmKernelOptions = "root=/dev/vda rw console=ttyS0 net.ifnames=0 quiet mitigations=off tsc=reliable " + vmRebootOnCrash
 
-	// vmRebootOnCrash applies from the start of a boot what the kubelet sets later. While the kernel patches its own code, an emulated
-	// processor of QEMU 7.2 occasionally runs the previous code, and the guest crashes with "Oops: int3".
+	// vmRebootOnCrash reboots the guest after a kernel crash. The kubelet configures that too, but only once it runs. QEMU 7.2's
+	// emulation can crash a boot with "Oops: int3", by running stale instructions while the kernel patches its own code.
 	vmRebootOnCrash = "oops=panic panic=1"
 
 	// bootPatience is enough for emulation on a busy computer.
