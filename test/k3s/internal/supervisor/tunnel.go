@@ -3,16 +3,15 @@ package supervisor
 import (
 	"context"
 	"errors"
-	"fmt"
 	"io"
 	"net"
 	"net/http"
 	"strings"
-	"time"
 
 	"github.com/rancher/remotedialer"
 	"github.com/sirupsen/logrus"
 
+	"github.com/capk3s/capk3s/test/fakek3s"
 	"github.com/capk3s/capk3s/test/k3s/internal/config"
 )
 
@@ -49,25 +48,18 @@ func (t *tunnel) dial(w http.ResponseWriter, r *http.Request, _ *identity) {
 		return
 	}
 	defer func() { _ = backend.Close() }()
-	hijacker, ok := w.(http.Hijacker)
-	if !ok {
+	if _, ok := w.(http.Hijacker); !ok {
 		sendError(w, r, http.StatusInternalServerError, errors.New("hijacking not supported"))
 		return
 	}
-	conn, buffered, err := hijacker.Hijack()
+	conn, err := fakek3s.AcceptTunnel(w)
 	if err != nil {
 		logrus.Debugf("Failed to take over CONNECT connection: %v", err)
 		return
 	}
-	// A K3s that was built with Go 1.26 or earlier declares the response to be chunked. net/http omits that header since Go 1.27.
-	date := time.Now().UTC().Format(http.TimeFormat)
-	if _, err := fmt.Fprintf(conn, "HTTP/1.1 200 OK\r\nDate: %s\r\nTransfer-Encoding: chunked\r\n\r\n", date); err != nil {
-		_ = conn.Close()
-		return
-	}
 	done := make(chan struct{})
 	go func() {
-		_, _ = io.Copy(backend, buffered)
+		_, _ = io.Copy(backend, conn)
 		_ = backend.Close()
 		close(done)
 	}()
