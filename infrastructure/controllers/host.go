@@ -44,9 +44,7 @@ func (p *Provider) reconcileHost(ctx context.Context, key client.ObjectKey) (tim
 	if delay := p.delay(s.attempt()); delay > 0 {
 		return delay, nil
 	}
-	// The cache may lack the result of the last connection. The watch then triggers the next reconcile.
-	live := &infrav1.KThreesSSHHost{}
-	if err := p.APIReader.Get(ctx, key, live); err != nil || live.ResourceVersion != host.ResourceVersion {
+	if err := p.confirmCurrent(ctx, host, &infrav1.KThreesSSHHost{}); err != nil {
 		return 0, err
 	}
 	return p.contactHost(ctx, s)

@@ -49,9 +49,8 @@ type departure struct {
 // loses the cluster's key. Other hosts get no connection.
 func (p *Provider) finishDeletion(ctx context.Context, host *infrav1.KThreesSSHHost) (time.Duration, error) {
 	// The cache may hide a pause or a move, or still have an object whose host has left.
-	live := &infrav1.KThreesSSHHost{}
-	err := p.APIReader.Get(ctx, client.ObjectKeyFromObject(host), live)
-	if err != nil || live.ResourceVersion != host.ResourceVersion || !controllerutil.ContainsFinalizer(host, infrav1.Finalizer) {
+	err := p.confirmCurrent(ctx, host, &infrav1.KThreesSSHHost{})
+	if err != nil || !controllerutil.ContainsFinalizer(host, infrav1.Finalizer) {
 		return 0, err
 	}
 	secret, err := p.readSecretToRevoke(ctx, host)

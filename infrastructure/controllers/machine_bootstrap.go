@@ -24,13 +24,16 @@ import (
 
 // bootstrap starts or follows the bootstrap on a claimed host, and returns nil once it has succeeded.
 //
-// The machine's Ready condition tells whether a job is running. If it is stale, the host ignores a second start.
+// The machine's Ready condition tells whether a job is running. If the write of that condition has failed, the host ignores a second start.
 func (p *Provider) bootstrap(ctx context.Context, s *machineScope) error {
 	id := s.machine.Spec.ProviderID
 	operation := "bootstrap " + string(s.machine.UID)
 	last := ptr.Deref(conditions.Get(s.machine, clusterv1.ReadyCondition), metav1.Condition{Reason: infrav1.WaitingForHostReason})
 	if delay := p.delay(operation); delay > 0 {
 		return refusal.New(last.Reason, "%s", last.Message).RetryIn(delay)
+	}
+	if err := p.confirmCurrent(ctx, s.machine, &infrav1.KThreesSSHMachine{}); err != nil {
+		return err
 	}
 	script := hostops.Watch(id, hostops.BootstrapJob)
 	if last.Reason != infrav1.BootstrappingReason {

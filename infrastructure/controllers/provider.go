@@ -3,6 +3,7 @@ package controllers
 import (
 	"cmp"
 	"context"
+	"errors"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -53,6 +54,21 @@ var connectionRetry = backoff.Policy{First: 10 * time.Second, Limit: time.Minute
 
 // jobPoll is the delay between two connections to a running job. Each of them also waits on the host.
 const jobPoll = time.Second
+
+// errStaleCache ends a reconcile without a retry. The watch triggers the next one when the cache receives the current object.
+var errStaleCache = errors.New("the cache has a previous version of the object")
+
+// confirmCurrent reads an object from the API server into live, and returns [errStaleCache] if cached is a different version. Call it
+// before each connection, because the cache may lack the result of the last one.
+func (p *Provider) confirmCurrent(ctx context.Context, cached, live client.Object) error {
+	if err := p.APIReader.Get(ctx, client.ObjectKeyFromObject(cached), live); err != nil {
+		return err
+	}
+	if live.GetResourceVersion() != cached.GetResourceVersion() {
+		return errStaleCache
+	}
+	return nil
+}
 
 // run runs a script of package hostops.
 func (p *Provider) run(ctx context.Context, host *infrav1.KThreesSSHHost, script string) (hostops.Report, *refusal.Error) {

@@ -70,6 +70,8 @@ type reconcileFunc func(context.Context, client.ObjectKey) (time.Duration, error
 func (f reconcileFunc) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
 	after, err := f(ctx, request.NamespacedName)
 	switch {
+	case errors.Is(err, errStaleCache):
+		return ctrl.Result{}, nil
 	case apierrors.IsConflict(err):
 		return ctrl.Result{RequeueAfter: time.Second}, nil
 	case err != nil:
