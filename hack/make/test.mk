@@ -88,7 +88,8 @@ test-repository: test-deps pinned-binaries
 	@$(call depending_on,$(THIRD_PARTY_BINARIES) config) go run ./test/envtest/cmd/share $(GO_TEST) $(REPOSITORY_PACKAGES)
 	$(show_totals)
 
-test-product: test-deps demo-binaries ## Run the unit and envtest suites of the product, with 100 simulated clusters
+# "make test" sets CAPK3S_REPRESENTATIVE. Without it, the suite includes the tests that need the pinned Kubernetes.
+test-product: test-deps $(if $(CAPK3S_REPRESENTATIVE),demo-binaries,pinned-binaries) ## Run the unit and envtest suites of the product, with 100 simulated clusters
 	@$(call depending_on,$(THIRD_PARTY_BINARIES) config) go run ./test/envtest/cmd/share $(GO_TEST) $(PRODUCT_PACKAGES)
 	$(show_totals)
 

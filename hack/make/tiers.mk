@@ -4,8 +4,12 @@
 
 ##@ Check a change
 
+# EXTENDED=1 includes the tests that call tier.Extended, which need the pinned Kubernetes.
+EXTENDED ?=
+IS_EXTENDED := $(filter-out 0,$(EXTENDED))
+
 VERIFY_STAGES := generate-check lint-root lint-modules
-TEST_STAGES := test-deps demo-binaries test-product+test-smoke
+TEST_STAGES := test-deps $(if $(IS_EXTENDED),pinned-binaries,demo-binaries) test-product+test-smoke
 EXTENDED_STAGES := test-repository+simulation test-integration test-e2e-core
 # The other end-to-end stages are subsets of test-e2e.
 ALL_STAGES := deps generate-check test-binaries pod-binaries lint test-product test-repository+simulation test-plain \
@@ -18,9 +22,7 @@ stages = @MAKE='$(MAKE)' hack/make/stages.sh $(1)
 verify: ## Check the generated files, and lint every module
 	+$(call stages,$(VERIFY_STAGES))
 
-# EXTENDED=1 includes the tests that call tier.Extended.
-EXTENDED ?=
-test test-quick: export CAPK3S_REPRESENTATIVE := $(if $(filter-out 0,$(EXTENDED)),,1)
+test test-quick: export CAPK3S_REPRESENTATIVE := $(if $(IS_EXTENDED),,1)
 
 test: ## Run the unit and envtest suites, 100 simulated clusters and the smoke test (EXTENDED=1 adds the exhaustive tests)
 	+$(call stages,$(TEST_STAGES))

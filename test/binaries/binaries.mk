@@ -67,7 +67,7 @@ KUBECTL := $(if $(filter kubectl,$(KUBERNETES_PROGRAMS)),$(BIN),$(KUBEBUILDER_AS
 demo-binaries: any-kubernetes $(if $(ETCD_PROGRAMS),$(ETCD_STAMP))
 demo-binaries: $(CAPI_STAMP) $(CAPI_COMPONENTS) $(CERT_MANAGER_CRDS) demo-binaries-repo
 
-# The suites beyond "make test" need the pinned Kubernetes.
+# The extended tests and the suites beyond "make test" need the pinned Kubernetes.
 .PHONY: pinned-binaries
 pinned-binaries: $(if $(KUBERNETES_PROGRAMS),$(KUBERNETES_STAMP)) demo-binaries
 	$(call build,test/k3s,the S3 server,,./cmd/s3-server)

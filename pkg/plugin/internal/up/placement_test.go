@@ -23,6 +23,8 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
+	"github.com/capk3s/capk3s/test/programs"
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 func toleratedKeys(tolerations []corev1.Toleration) (keys []string) {
@@ -87,12 +89,35 @@ func (s *installedSite) awaitPlacementPolicy(isActive func(*corev1.PodSpec) bool
 	}, time.Minute, 20*time.Millisecond)
 }
 
+// hasMutatingPolicies reports whether the API server has the stable version of MutatingAdmissionPolicy, as it does from 1.36 on.
+func hasMutatingPolicies(t *testing.T) bool {
+	t.Helper()
+	err := env.Client.List(t.Context(), &admissionv1.MutatingAdmissionPolicyList{})
+	if meta.IsNoMatchError(err) {
+		return false
+	}
+	require.NoError(t, err)
+	return true
+}
+
+// requireMutatingPolicies skips a test in "make test" if that uses the older Kubernetes from conda-forge. The extended tests use the
+// pinned version, so the test fails there instead.
+func requireMutatingPolicies(t *testing.T) {
+	t.Helper()
+	if !hasMutatingPolicies(t) {
+		tier.Extended(t)
+		programs.Skip(t, errors.New(`the test needs kube-apiserver 1.36 or later; run "make test-binaries"`))
+	}
+}
+
 const taintedServers = "  kthreesConfigSpec:\n    agentConfig: {nodeTaints: [dedicated=servers:NoExecute]}\n"
 
 // The stand-in's "init" waits for cert-manager, as clusterctl does.
 func TestUp_PlacesTheProvidersOnTaintedServersWithoutMutatingPolicies(t *testing.T) {
 	s := newInstalledSite(t, 3)
-	require.NoError(t, env.Client.DeleteAllOf(t.Context(), &admissionv1.MutatingAdmissionPolicy{}))
+	if hasMutatingPolicies(t) {
+		require.NoError(t, env.Client.DeleteAllOf(t.Context(), &admissionv1.MutatingAdmissionPolicy{}))
+	}
 	s.awaitPlacementPolicy(func(pod *corev1.PodSpec) bool { return pod.NodeSelector == nil })
 	oldK3s := interceptor.Funcs{Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, object client.Object, options ...client.GetOption) error {
 		if object.GetObjectKind().GroupVersionKind().Kind == "MutatingAdmissionPolicy" {
@@ -131,6 +156,7 @@ func TestUp_PlacesTheProvidersOnTaintedServersWithoutMutatingPolicies(t *testing
 }
 
 func TestPlacementPolicy_AddsTheSameSettingsAsUp(t *testing.T) {
+	requireMutatingPolicies(t)
 	s := newInstalledSite(t, 3)
 	s.create(s.editManifest("  kthreesConfigSpec:\n", taintedServers) + "--servers pi1,pi2,pi3")
 	s.awaitPlacementPolicy(func(pod *corev1.PodSpec) bool {
@@ -158,6 +184,7 @@ func TestPlacementPolicy_AddsTheSameSettingsAsUp(t *testing.T) {
 }
 
 func TestUp_LetsCoreDNSLeaveADeadHostWithTheProviders(t *testing.T) {
+	requireMutatingPolicies(t)
 	s := newInstalledSite(t, 1)
 	newPod := func(name string, labels map[string]string, options ...client.CreateOption) *corev1.Pod {
 		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: name, Labels: labels}}
