@@ -100,8 +100,8 @@ func hasMutatingPolicies(t *testing.T) bool {
 	return true
 }
 
-// requireMutatingPolicies skips a test in "make test" if that uses the older Kubernetes from conda-forge. The extended tests use the
-// pinned version, so the test fails there instead.
+// requireMutatingPolicies ends a test if the API server has no mutating policies. "make test" skips the test, because it may use the
+// older Kubernetes from conda-forge. With EXTENDED=1 the test fails, because make must then provide the pinned version.
 func requireMutatingPolicies(t *testing.T) {
 	t.Helper()
 	if !hasMutatingPolicies(t) {
