@@ -6,9 +6,10 @@ updates:
   - /hack/lint
   - /hack/release-tools
   - /hack/tools
+  - /test/binaries/capd
   - /test/binaries/capi
   - /test/binaries/certmanager
-  - /test/binaries/etcd
+  - /test/binaries/kine
   - /test/binaries/kubernetes
   - /test/capispecs
   - /test/fleet

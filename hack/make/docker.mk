@@ -96,7 +96,7 @@ docker-deps:
 	@$(BINARIES)/deps.sh docker
 
 docker-binaries: $(DEBIAN_STAMP) pinned-binaries $(DOCKER_COMPONENTS) release-test-inputs
-	$(call build,$(BINARIES)/capi,the docker provider,capd-manager,-ldflags '$(CAPI_LDFLAGS)' sigs.k8s.io/cluster-api/test/infrastructure/docker)
+	$(call build,$(BINARIES)/capd,the docker provider,capd-manager,-ldflags '$(CAPI_LDFLAGS)' sigs.k8s.io/cluster-api/test/infrastructure/docker)
 
 $(DEBIAN_STAMP): | docker-deps
 	@$(BINARIES)/debian.sh $(@D)

@@ -1,5 +1,5 @@
 # Provides the binaries that the tests and the demo run, and the manifests for
-# them. The Go modules here pin their versions. Kubernetes and etcd are
+# them. The Go modules here pin their versions. Kubernetes is
 # downloaded if possible (download.mk, conda.mk); everything else is built. The results
 # are cached outside the checkout, so that a fresh clone can reuse them.
 #
@@ -20,7 +20,9 @@ moduledir = $$(cd $(BINARIES)/$(2) && go mod download $(1) && go list -m -f '{{.
 
 KUBERNETES_VERSION := $(call pinned,k8s.io/kubernetes,kubernetes)
 OLDEST_KUBERNETES_VERSION := $(call pinned,k8s.io/kubernetes,kubernetes-oldest)
-ETCD_VERSION := $(call pinned,go.etcd.io/etcd/server/v3,etcd)
+# The emulator embeds the same etcd, so it is compiled once.
+ETCD_VERSION := $(call pinned,go.etcd.io/etcd/server/v3,../k3s)
+KINE_VERSION := $(call pinned,github.com/k3s-io/kine,kine)
 CAPI_VERSION := $(call pinned,sigs.k8s.io/cluster-api,capi)
 # Velero's version is pinned in test/velero, which also has this project's Velero tests.
 VELERO_VERSION := $(call pinned,github.com/vmware-tanzu/velero,../velero)
@@ -40,6 +42,7 @@ CAPI_LDFLAGS = $(call version_flags,sigs.k8s.io/cluster-api/version,$(CAPI_VERSI
 
 KUBERNETES_STAMP := $(TEST_STAMPS)/kubernetes-$(KUBERNETES_VERSION)
 ETCD_STAMP := $(TEST_STAMPS)/etcd-$(ETCD_VERSION)
+KINE_STAMP := $(TEST_STAMPS)/kine-$(KINE_VERSION)
 CAPI_STAMP := $(TEST_STAMPS)/cluster-api-$(CAPI_VERSION)
 CAPI_COMPONENTS := $(TEST_MANIFESTS)/cluster-api/$(CAPI_VERSION)/core-components.yaml
 # The docker provider's components, with the file name that Cluster API's releases use.
@@ -69,7 +72,7 @@ demo-binaries: $(CAPI_STAMP) $(CAPI_COMPONENTS) $(CERT_MANAGER_CRDS) demo-binari
 
 # The extended tests and the suites beyond "make test" need the pinned Kubernetes.
 .PHONY: pinned-binaries
-pinned-binaries: $(if $(KUBERNETES_PROGRAMS),$(KUBERNETES_STAMP)) demo-binaries
+pinned-binaries: $(if $(KUBERNETES_PROGRAMS),$(KUBERNETES_STAMP)) demo-binaries kine
 	$(call build,test/k3s,the S3 server,,./cmd/s3-server)
 
 .PHONY: test-binaries
@@ -103,8 +106,16 @@ $(KUBERNETES_STAMP):
 	@$(call built,kubernetes,$@)
 
 $(ETCD_STAMP):
-	@$(call download_or,etcd,$(ETCD_VERSION),etcd) $(call build_command,$(BINARIES)/etcd,etcd,etcd,go.etcd.io/etcd/server/v3)
+	$(call build,test/k3s,etcd,etcd,go.etcd.io/etcd/server/v3)
 	@$(call built,etcd,$@)
+
+# kine: Build the binary that the emulator runs for SQLite and for an external database.
+.PHONY: kine
+kine: $(KINE_STAMP)
+
+$(KINE_STAMP):
+	$(call build,$(BINARIES)/kine,kine,kine,github.com/k3s-io/kine)
+	@$(call built,kine,$@)
 
 $(CAPI_STAMP):
 	$(call build,$(BINARIES)/capi,Cluster API,cluster-api-core,-ldflags '$(CAPI_LDFLAGS)' sigs.k8s.io/cluster-api/core)
@@ -125,7 +136,7 @@ $(CAPI_COMPONENTS): | any-kubernetes
 	@$(call rendered,sigs.k8s.io/cluster-api,capi,core/config)
 
 $(DOCKER_COMPONENTS): $(CAPI_COMPONENTS)
-	@$(call rendered,sigs.k8s.io/cluster-api/test,capi,infrastructure/docker/config)
+	@$(call rendered,sigs.k8s.io/cluster-api/test,capd,infrastructure/docker/config)
 
 $(CERT_MANAGER_CRDS):
 	@mkdir -p $(@D)

@@ -1,4 +1,4 @@
-# Downloads of the official release binaries of Kubernetes, etcd and golangci-lint, at the versions in the go.mod files.
+# Downloads of the official release binaries of Kubernetes and golangci-lint, at the versions in the go.mod files.
 #
 # Target: pin-downloads.
 
@@ -6,7 +6,6 @@
 
 # Base URLs. A mirror must serve the paths in checksums.txt below them.
 export KUBERNETES_RELEASES ?= https://dl.k8s.io
-export ETCD_RELEASES ?= https://github.com/etcd-io/etcd/releases/download
 export GOLANGCI_LINT_RELEASES ?= https://github.com/golangci/golangci-lint/releases/download
 
 # BUILD_FROM_SOURCE=1 turns the downloads off. Binaries that are already in the cache stay.
@@ -22,7 +21,7 @@ download_or = $(if $(filter-out 0,$(BUILD_FROM_SOURCE)),,\
 	status=$$?; [ $$status = 3 ] || exit $$status;)
 
 .PHONY: pin-downloads
-pin-downloads: ## Pin the published checksums of Kubernetes, etcd and golangci-lint after a version change
+pin-downloads: ## Pin the published checksums of Kubernetes and golangci-lint after a version change
 	@$(BINARIES)/download.sh pin $(DOWNLOAD_CHECKSUMS) $(DOWNLOAD_TIMEOUT) \
-		Kubernetes $(KUBERNETES_VERSION) etcd $(ETCD_VERSION) golangci-lint $(GOLANGCI_LINT_VERSION) \
+		Kubernetes $(KUBERNETES_VERSION) golangci-lint $(GOLANGCI_LINT_VERSION) \
 		Kubernetes $(OLDEST_KUBERNETES_VERSION)

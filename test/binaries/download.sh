@@ -26,10 +26,6 @@ describe() {
 		inside=kubernetes/server/bin archive=$2/kubernetes-server-$3.tar.gz
 		published=$archive.sha512 bits=512 variable=KUBERNETES_RELEASES
 		;;
-	etcd)
-		inside=etcd-$2-$3 archive=$2/$inside.tar.gz
-		published=$2/SHA256SUMS bits=256 variable=ETCD_RELEASES
-		;;
 	golangci-lint)
 		inside=golangci-lint-${2#v}-$3 archive=$2/$inside.tar.gz
 		published=$2/golangci-lint-${2#v}-checksums.txt bits=256 variable=GOLANGCI_LINT_RELEASES
@@ -108,7 +104,7 @@ pin_checksums() {
 			describe "$1" "$2" "$platform"
 			fetch "${!variable}/$published" "$work/published" ||
 				fail "$unchanged: cannot download $published ($problem)." "Check $variable and that $1 $2 is released."
-			# Kubernetes publishes one file per archive, with only the checksum. The others list checksums and names.
+			# Kubernetes publishes one file per archive, with only the checksum. golangci-lint lists checksums and names.
 			sum=$(awk -v name="${archive##*/}" 'NF == 1 || $2 == name { print $1 }' "$work/published")
 			[[ $sum =~ ^[0-9a-f]+$ && ${#sum} = $((bits / 4)) ]] ||
 				fail "$unchanged: $published has no SHA-$bits checksum of ${archive##*/}." "Check $variable and the files of that release."

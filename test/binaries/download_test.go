@@ -122,7 +122,8 @@ func TestDownload_InstallsOnlyWhatKubebuilderAssetsLacks(t *testing.T) {
 	w = newWorkstation(t)
 	out, err = w.runMake("--dry-run", "demo-binaries", "KUBEBUILDER_ASSETS="+assets)
 	require.NoError(t, err)
-	assert.Equal(t, 1, strings.Count(out, "download.sh install"), "etcd is not downloaded")
+	assert.Contains(t, out, "download.sh install")
+	assert.NotContains(t, out, "go.etcd.io/etcd/server/v3", "etcd is not built")
 	writeFile(t, filepath.Join(assets, "kube-controller-manager"), "")
 	out, err = w.runMake("--dry-run", "demo-binaries", "KUBEBUILDER_ASSETS="+assets)
 	require.NoError(t, err)
@@ -176,7 +177,7 @@ func TestDownload_BuildsFromSourceWhenTheReleaseIsMissing(t *testing.T) {
 
 func TestDownload_BuildsFromSourceWhenUnavailable(t *testing.T) {
 	requireCurl(t)
-	etcd := projects(t)[1]
+	lint := projects(t)[1]
 	for name, tt := range map[string]struct {
 		prepare  func(*workstation)
 		cause    string
@@ -202,7 +203,7 @@ func TestDownload_BuildsFromSourceWhenUnavailable(t *testing.T) {
 		}, `curl: \(28\)`, 1},
 		"no curl": {func(w *workstation) { w.uninstall("curl") }, "curl is not installed", 0},
 		"no pin for the version": {func(w *workstation) {
-			w.pin(strings.ReplaceAll(readFile(w.t, w.pins), etcd.version, "v0.1.0"))
+			w.pin(strings.ReplaceAll(readFile(w.t, w.pins), lint.version, "v0.1.0"))
 		}, "no checksum is pinned for this version on linux-amd64", 0},
 		"no pin for the platform": {func(w *workstation) {
 			w.platform("Darwin arm64")
@@ -211,7 +212,7 @@ func TestDownload_BuildsFromSourceWhenUnavailable(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := newWorkstation(t)
 			tt.prepare(w)
-			requireFallback(t, w, etcd, tt.cause)
+			requireFallback(t, w, lint, tt.cause)
 			assert.Equal(t, tt.requests, w.requestCount())
 		})
 	}

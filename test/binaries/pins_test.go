@@ -22,7 +22,7 @@ func TestPins_MatchTheVersionsInGoMod(t *testing.T) {
 		if strings.HasPrefix(line, "#") {
 			continue
 		}
-		require.Regexp(t, `^([0-9a-f]{128}  \S+/kubernetes-|[0-9a-f]{64}  \S+/(etcd|golangci-lint)-)\S+\n$`, line)
+		require.Regexp(t, `^([0-9a-f]{128}  \S+/kubernetes-|[0-9a-f]{64}  \S+/golangci-lint-)\S+\n$`, line)
 		pinned = append(pinned, strings.Fields(line)[1])
 	}
 	assert.Equal(t, want, pinned, "run make pin-downloads")
@@ -33,7 +33,7 @@ func TestPinDownloads_WritesThePublishedChecksums(t *testing.T) {
 	w := newWorkstation(t)
 	header, _, _ := strings.Cut(readFile(t, "checksums.txt"), "\n")
 	want := header + "\n" + readFile(t, w.pins)
-	w.pin("0123  v0.1.0/etcd-v0.1.0-linux-amd64.tar.gz\n")
+	w.pin("0123  v0.1.0/golangci-lint-0.1.0-linux-amd64.tar.gz\n")
 
 	out, err := w.runMake("pin-downloads")
 	require.NoError(t, err, out)

@@ -40,11 +40,10 @@ type project struct {
 	archive, checksums, inside string
 }
 
-// projects returns Kubernetes, etcd, golangci-lint and the oldest Kubernetes, at the versions in the go.mod files.
+// projects returns Kubernetes, golangci-lint and the oldest Kubernetes, at the versions in the go.mod files.
 func projects(t *testing.T) []project {
 	t.Helper()
 	kubernetes := requiredVersion(t, "kubernetes/go.mod", "k8s.io/kubernetes")
-	etcd := requiredVersion(t, "etcd/go.mod", "go.etcd.io/etcd/server/v3")
 	lint := requiredVersion(t, "../../hack/lint/go.mod", "github.com/golangci/golangci-lint/v2")
 	oldest := requiredVersion(t, "kubernetes-oldest/go.mod", "k8s.io/kubernetes")
 	lintName := "golangci-lint-" + strings.TrimPrefix(lint, "v")
@@ -54,12 +53,6 @@ func projects(t *testing.T) []project {
 		archive:   kubernetes + "/kubernetes-server-linux-ARCH.tar.gz",
 		checksums: kubernetes + "/kubernetes-server-linux-ARCH.tar.gz.sha512",
 		inside:    "kubernetes/server/bin",
-	}, {
-		name: "etcd", version: etcd, binaries: []string{"etcd"},
-		variable: "ETCD_RELEASES", target: "stamps/etcd-" + etcd,
-		archive:   etcd + "/etcd-" + etcd + "-linux-ARCH.tar.gz",
-		checksums: etcd + "/SHA256SUMS",
-		inside:    "etcd-" + etcd + "-linux-ARCH",
 	}, {
 		name: "golangci-lint", version: lint, binaries: []string{"golangci-lint"},
 		variable: "GOLANGCI_LINT_RELEASES", target: "bin/golangci-lint",

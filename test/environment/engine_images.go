@@ -51,8 +51,9 @@ func (e *Engine) buildImages(ctx context.Context) error {
 		return err
 	}
 	node := image{
-		tag: NodeImage, dockerfile: "emulator", binaries: []string{"bin/k3s-launcher", "bin/k3s-emulator", "bin/kube-apiserver", "bin/kubectl"},
-		files: map[string][]byte{"versions": []byte(machine.DefaultVersions + "\n")},
+		tag: NodeImage, dockerfile: "emulator",
+		binaries: []string{"bin/k3s-launcher", "bin/k3s-emulator", "bin/kine", "bin/kube-apiserver", "bin/kubectl"},
+		files:    map[string][]byte{"versions": []byte(machine.DefaultVersions + "\n")},
 	}
 	if e.k3s != nil {
 		node = image{tag: NodeImage, dockerfile: "k3s", files: map[string][]byte{

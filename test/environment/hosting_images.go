@@ -30,7 +30,7 @@ var (
 	emulatorLayer = sync.OnceValues(func() (*cri.Layer, error) {
 		var entries []cri.Entry
 		for _, binary := range []struct{ name, program string }{
-			{"k3s", "k3s-emulator"}, {"kube-apiserver", "kube-apiserver"}, {"kubectl", "kubectl"},
+			{"k3s", "k3s-emulator"}, {"kine", "kine"}, {"kube-apiserver", "kube-apiserver"}, {"kubectl", "kubectl"},
 		} {
 			path, err := programs.Find(binary.program)
 			if err != nil {

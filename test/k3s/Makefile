@@ -3,7 +3,6 @@
 
 CAPK3S_CACHE ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/capk3s
 export CAPK3S_CACHE
-# kine then takes SQLite in pure Go, and no C compiler is needed.
 export CGO_ENABLED := 0
 
 .PHONY: build

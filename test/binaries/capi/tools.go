@@ -6,5 +6,4 @@ package capi
 import (
 	_ "sigs.k8s.io/cluster-api/cmd/clusterctl"
 	_ "sigs.k8s.io/cluster-api/core"
-	_ "sigs.k8s.io/cluster-api/test/infrastructure/docker"
 )

@@ -18,7 +18,7 @@ var Script []byte
 
 // Paths inside a machine.
 const (
-	// BinDir holds the test programs, read-only: k3s-launcher, k3s-emulator, kube-apiserver, kubectl.
+	// BinDir holds the test programs, read-only: k3s-launcher, k3s-emulator, kine, kube-apiserver, kubectl.
 	BinDir = "/var/lib/sandbox/bin"
 	// RealK3s is the K3s binary that takes the emulator's place as a server; an
 	// empty file when there is none.

@@ -112,7 +112,7 @@ func (m *Machine) bwrap() []string {
 		args = append(args, "--bind", filepath.Join(m.dir(), writable[mount]), mount)
 	}
 	args = append(args, "--bind", m.LogDir(), "/var/log", "--tmpfs", guest.BinDir)
-	for _, program := range []string{"sandbox-machine", "k3s-launcher", "k3s-emulator", "kube-apiserver", "kubectl"} {
+	for _, program := range []string{"sandbox-machine", "k3s-launcher", "k3s-emulator", "kine", "kube-apiserver", "kubectl"} {
 		args = append(args, "--ro-bind-try", m.host.program(program), filepath.Join(guest.BinDir, program))
 	}
 	if m.host.K3sBinary != "" {

@@ -20,7 +20,7 @@ import (
 )
 
 // clusterAPIVersion is the version in go.mod.
-const clusterAPIVersion = "v1.14.2"
+const clusterAPIVersion = "v1.14.4"
 
 const fieldOwner = client.FieldOwner("clusterctl-k3s")
 

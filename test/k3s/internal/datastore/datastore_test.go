@@ -2,6 +2,7 @@ package datastore_test
 
 import (
 	"context"
+	"path/filepath"
 	"testing"
 	"time"
 
@@ -11,10 +12,12 @@ import (
 
 	"github.com/capk3s/capk3s/test/k3s/internal/config"
 	"github.com/capk3s/capk3s/test/k3s/internal/datastore"
+	"github.com/capk3s/capk3s/test/programs"
 )
 
 // kube-apiserver cannot start without watches, and kine checks their settings only when the first one begins.
 func TestOpen_ServesWatchesFromSQLite(t *testing.T) {
+	t.Setenv("PATH", filepath.Dir(programs.Require(t, "kine")))
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	store, err := datastore.Open(ctx, &config.Server{}, t.TempDir())
