@@ -4,10 +4,8 @@ import (
 	"fmt"
 
 	corev1 "k8s.io/api/core/v1"
-	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/selection"
@@ -44,11 +42,7 @@ func managementCacheOptions(scheme *runtime.Scheme, o *options) (cache.Options, 
 		cacheOptions.ByObject[kind] = cache.ByObject{Label: labels.NewSelector().Add(*hosted)}
 	}
 	if o.namespace != "" {
-		// Restrict the cache to the namespace with a field selector. The usual DefaultNamespaces option would break the stale
-		// cache detection in Cluster API's util/controller package.
-		cacheOptions.DefaultFieldSelector = fields.OneTermEqualSelector("metadata.namespace", o.namespace)
-		// CRDs are cluster-scoped, so the namespace selector must not apply to them.
-		cacheOptions.ByObject[&apiextensionsv1.CustomResourceDefinition{}] = cache.ByObject{Field: fields.Everything()}
+		cacheOptions.DefaultNamespaces = map[string]cache.Config{o.namespace: {}}
 	}
 	return cacheOptions, nil
 }

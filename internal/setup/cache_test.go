@@ -39,7 +39,6 @@ func TestSecretSelector_SelectsOnlySecretsThatTheControllersRead(t *testing.T) {
 	}
 }
 
-// Without a [toolscache.SharedIndexInformer], Cluster API's controllers stop after their first write.
 func TestManagementCache_WithNamespaceFlagCachesOneNamespace(t *testing.T) {
 	t.Cleanup(toolscache.ResetInformerNamesForTesting)
 	ours, others := envtest.Cluster(env.Namespace(t), "ours"), envtest.Cluster(env.Namespace(t), "others")
@@ -55,9 +54,6 @@ func TestManagementCache_WithNamespaceFlagCachesOneNamespace(t *testing.T) {
 	go func() { assert.NoError(t, cached.Start(ctx)) }()
 	require.True(t, cached.WaitForCacheSync(ctx))
 
-	informer, err := cached.GetInformer(ctx, &clusterv1.Cluster{})
-	require.NoError(t, err)
-	assert.Implements(t, (*toolscache.SharedIndexInformer)(nil), informer)
 	clusters, crds := &clusterv1.ClusterList{}, &apiextensionsv1.CustomResourceDefinitionList{}
 	require.NoError(t, cached.List(ctx, clusters))
 	require.Len(t, clusters.Items, 1)

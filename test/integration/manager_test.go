@@ -7,8 +7,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/selection"
 	"k8s.io/client-go/rest"
@@ -78,8 +76,7 @@ func runManager(t testing.TB, settings managerSettings) clustercache.ClusterCach
 		}
 		if settings.namespace != "" {
 			// As the binary does for --namespace.
-			o.Cache.DefaultFieldSelector = fields.OneTermEqualSelector("metadata.namespace", settings.namespace)
-			o.Cache.ByObject[&apiextensionsv1.CustomResourceDefinition{}] = cache.ByObject{Field: fields.Everything()}
+			o.Cache.DefaultNamespaces = map[string]cache.Config{settings.namespace: {}}
 		}
 	})
 	ctx, cancel := context.WithCancel(background)
