@@ -4,7 +4,7 @@
 set -eu
 kube_vip=v1.2.3
 local_path=v0.0.37
-cert_manager=v1.21.1
+cert_manager=v1.21.3
 coredns=1.14.6
 
 mkdir -p "$1"

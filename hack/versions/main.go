@@ -60,7 +60,7 @@ func run() error {
 			return err
 		}
 	}
-	return writeOperatorVersion()
+	return writeCommandVersions()
 }
 
 func (p place) write(v versions) error {

@@ -42,8 +42,12 @@ func pagesIn(root string) ([]string, error) {
 	return append(pages, filepath.Join(root, "README.md"), filepath.Join(root, "hack", "release", "README.md")), nil
 }
 
-// writeOperatorVersion writes [release.NextVersion] into the commands of every page.
-func writeOperatorVersion() error {
+// writeCommandVersions writes [release.NextVersion] and the version of Cluster API into the commands of every page.
+func writeCommandVersions() error {
+	clusterAPI, err := requiredClusterAPI(".")
+	if err != nil {
+		return err
+	}
 	pages, err := pagesIn(".")
 	if err != nil {
 		return err
@@ -53,9 +57,10 @@ func writeOperatorVersion() error {
 		if err != nil {
 			return fmt.Errorf("reading a page: %w", err)
 		}
-		if changed := withOperatorVersion(string(content), release.NextVersion); changed != string(content) {
+		changed := withClusterAPIVersion(withOperatorVersion(string(content), release.NextVersion), clusterAPI)
+		if changed != string(content) {
 			if err := os.WriteFile(page, []byte(changed), 0o644); err != nil {
-				return fmt.Errorf("writing the operator's version: %w", err)
+				return fmt.Errorf("writing the versions: %w", err)
 			}
 		}
 	}

@@ -21,10 +21,12 @@ func TestPages_InstallNoOutdatedVersion(t *testing.T) {
 	pages, err := pagesIn(checkout.Root())
 	require.NoError(t, err)
 	require.Greater(t, len(pages), 1)
+	clusterAPI, err := requiredClusterAPI(checkout.Root())
+	require.NoError(t, err)
 	for _, page := range pages {
 		content, err := os.ReadFile(page)
 		require.NoError(t, err)
-		generated := strings.Split(withOperatorVersion(string(content), release.NextVersion), "\n")
+		generated := strings.Split(withClusterAPIVersion(withOperatorVersion(string(content), release.NextVersion), clusterAPI), "\n")
 		for i, line := range strings.Split(string(content), "\n") {
 			assert.Equal(t, generated[i], line, `%s:%d is outdated. Run "make generate"`, page, i+1)
 		}
@@ -48,4 +50,14 @@ version: v1.14.2
 This affects CAs that v0.6.0 generated.
 `
 	assert.Equal(t, strings.ReplaceAll(page, "OURS", "v1.0.0"), withOperatorVersion(strings.ReplaceAll(page, "OURS", "v0.6.0"), "v1.0.0"))
+}
+
+func TestWithClusterAPIVersion_KeepsOtherVersions(t *testing.T) {
+	const page = `clusterctl init --core cluster-api:CAPI --bootstrap k3s:v1.0.0 --infrastructure docker:CAPI
+Installing provider="cluster-api" version="CAPI"
+curl -o overrides/cluster-api/CAPI/file https://github.com/kubernetes-sigs/cluster-api/releases/download/CAPI/file
+overrides/cert-manager/v1.21.3/cert-manager.yaml
+Measured with Cluster API v1.14.2.
+`
+	assert.Equal(t, strings.ReplaceAll(page, "CAPI", "v1.15.0"), withClusterAPIVersion(strings.ReplaceAll(page, "CAPI", "v1.14.2"), "v1.15.0"))
 }
