@@ -61,6 +61,9 @@ func (r *Reconciler) readNode(ctx context.Context, s *scope, role bootdata.Role)
 	if node.Network, err = clusternetwork.OfConfig(s.config); err != nil {
 		return nil, refusal.New(bootstrapv1.InvalidConfigReason, "Cannot read the cluster network settings: %v. Delete the Machine so that it is replaced", err)
 	}
+	if node.Snapshots, err = k3s.SnapshotDefaultsOf(s.config); err != nil {
+		return nil, refusal.New(bootstrapv1.InvalidConfigReason, "Cannot read the snapshot defaults: %v. Delete the Machine so that it is replaced", err)
+	}
 	return node, nil
 }
 

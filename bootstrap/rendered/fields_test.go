@@ -150,7 +150,8 @@ var defaults = map[string]any{
 	"serverConfig.etcdSnapshots.name":                "etcd-snapshot",
 	"serverConfig.etcdSnapshots.s3.endpoint":         "s3.amazonaws.com",
 	"serverConfig.etcdSnapshots.s3.region":           "us-east-1",
-	"serverConfig.etcdSnapshots.s3.retention":        1, // etcdSnapshots.retention
+	"serverConfig.etcdSnapshots.s3.folder":           nil, // beside the spec, in k3s.SnapshotDefaults
+	"serverConfig.etcdSnapshots.s3.retention":        1,   // etcdSnapshots.retention
 	"serverConfig.etcdSnapshots.s3.bucketLookupType": "auto",
 	"agentConfig.nodeName":                           nil, // the host's name
 	"agentConfig.dataDir":                            "/var/lib/rancher/k3s",

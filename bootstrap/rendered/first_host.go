@@ -49,6 +49,9 @@ func ForFirstHost(
 	if node.Network, err = clusternetwork.OfConfig(config); err != nil {
 		return nil, err
 	}
+	if node.Snapshots, err = k3s.SnapshotDefaultsOf(config); err != nil {
+		return nil, err
+	}
 	node.Content, err = nodeconfig.ReadContent(&config.Spec, node.Role, func(name string) (*corev1.Secret, error) {
 		return clustersecret.Read(ctx, client.ObjectKey{Namespace: key.Namespace, Name: name}, reader)
 	})

@@ -51,6 +51,7 @@ func CheckSize(
 
 // sizeOf estimates the size of the user data, with typical values for the inputs that a new Machine adds.
 func sizeOf(spec *bootstrapv1.KThreesConfigSpec, node *nodeconfig.Node, serverCA []byte, compresses bool) (int, error) {
+	node.Snapshots = k3s.NewSnapshotDefaults(strings.Repeat("f", 60), node.Version, 3)
 	m, err := node.Assemble()
 	if err != nil {
 		return 0, err

@@ -24,6 +24,9 @@ var s3SecretSettings = []string{"etcd-s3-access-key", "etcd-s3-endpoint-ca", "et
 type Update struct {
 	Current, Desired *bootstrapv1.KThreesConfigSpec
 
+	// CurrentSnapshots and DesiredSnapshots are the defaults for the bucket that apply to the two specs.
+	CurrentSnapshots, DesiredSnapshots k3s.SnapshotDefaults
+
 	// Endpoint is the control plane endpoint, and Namespace is the namespace of the Secrets that the specs reference.
 	Endpoint  k3s.Endpoint
 	Namespace string
@@ -61,7 +64,7 @@ func (u Update) Changes(ctx context.Context, reader client.Reader, host map[stri
 	if err != nil || len(changes) == 0 {
 		return files, err
 	}
-	after, err := u.server(ctx, reader, u.Desired)
+	after, err := u.server(ctx, reader, u.Desired, u.DesiredSnapshots)
 	if err != nil {
 		return nil, err
 	}
@@ -95,11 +98,11 @@ func (u Update) Files(ctx context.Context, reader client.Reader, config []byte) 
 	if s3 := &current.ServerConfig.EtcdSnapshots.S3; s3.Secret != u.Desired.ServerConfig.EtcdSnapshots.S3.Secret {
 		s3.Secret.Name, overwrite = "", s3SecretSettings
 	}
-	before, err := u.server(ctx, reader, &current)
+	before, err := u.server(ctx, reader, &current, u.CurrentSnapshots)
 	if err != nil {
 		return nil, err
 	}
-	after, err := u.server(ctx, reader, u.Desired)
+	after, err := u.server(ctx, reader, u.Desired, u.DesiredSnapshots)
 	if err != nil {
 		return nil, err
 	}
@@ -134,12 +137,12 @@ func (u Update) Files(ctx context.Context, reader client.Reader, config []byte) 
 	return files, nil
 }
 
-func (u Update) server(ctx context.Context, reader client.Reader, spec *bootstrapv1.KThreesConfigSpec) (bootdata.Machine, error) {
+func (u Update) server(ctx context.Context, reader client.Reader, spec *bootstrapv1.KThreesConfigSpec, snapshots k3s.SnapshotDefaults) (bootdata.Machine, error) {
 	content, err := readContent(ctx, u.Namespace, spec, reader)
 	if err != nil {
 		return bootdata.Machine{}, err
 	}
-	node := nodeconfig.Node{Role: bootdata.JoiningServer, Endpoint: u.Endpoint, Content: content}
+	node := nodeconfig.Node{Role: bootdata.JoiningServer, Endpoint: u.Endpoint, Content: content, Snapshots: snapshots}
 	return node.Assemble()
 }
 

@@ -127,6 +127,7 @@ func uploadCAs(ctx context.Context, s *scope, p *plan) {
 // saveRecords writes the control plane's state annotations, and backs them up to a Secret. It also persists any annotations that
 // loadRecords restored from that backup.
 func saveRecords(ctx context.Context, s *scope, p *plan) (err error) {
+	s.chooseSnapshotFolder(p)
 	annotations := map[string]string{}
 	maps.Copy(annotations, s.ControlPlane.Annotations)
 	if p.record != nil {
@@ -287,6 +288,7 @@ func (r *Reconciler) createMachine(ctx context.Context, s *scope, c *machines.Cr
 		}
 	}
 	w := r.writer(s)
+	w.SnapshotDefaults = s.snapshotDefaults()
 	name := cmp.Or(c.Name, s.NewName())
 	if err := w.Create(ctx, c, name, s.network()); err != nil {
 		s.memory.Retries.Add(createMachineOperation, text.APIError(err), s.now)

@@ -162,6 +162,7 @@ func (s *scope) newUpdate(machine *clusterv1.Machine) inplace.Record {
 	if slices.Contains(fields, outdated.ConfigField+".files") {
 		record.Settings.SetFiles(s.Configs[machine.Name].Spec.Files, spec.KThreesConfigSpec.Files)
 	}
+	s.updateSnapshotDefaults(&record)
 	record.LoadsCAs = slices.Contains(fields, outdated.CARotationField)
 	if record.LoadsCAs || slices.Contains(fields, outdated.AfterField) {
 		record.RestartedAfter = metav1.NewTime(s.now.Truncate(time.Second))

@@ -8,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/klog/v2"
+	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -93,6 +94,9 @@ func (r *Reconciler) updateInPlace(ctx context.Context, s *scope, p *plan) error
 		update := rendered.Update{
 			Current: &config.Spec, Desired: record.Settings.Apply(&config.Spec), Endpoint: k3s.EndpointOf(s.Cluster), Namespace: config.Namespace,
 		}
+		// A malformed annotation counts as none.
+		update.CurrentSnapshots, _ = k3s.SnapshotDefaultsOf(config)
+		update.DesiredSnapshots = ptr.Deref(record.Settings.SnapshotDefaults, update.CurrentSnapshots)
 		executor.Paths = update.Paths()
 		executor.Files = func(ctx context.Context, host map[string][]byte) ([]rendered.File, error) {
 			// The cache holds only labeled Secrets, so the user's Secrets are read from the API server.

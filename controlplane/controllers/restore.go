@@ -111,10 +111,13 @@ func (r *Reconciler) readRestoreFacts(ctx context.Context, s *scope) {
 	if name == "" {
 		return
 	}
-	bucket, err := snapshot.Bucket(ctx, r.APIReader, s.ControlPlane)
+	folders, err := snapshot.Folders(ctx, r.APIReader, s.ControlPlane)
 	supervisor, supervisorErr := s.remote.Supervisor()
-	if facts.VerifyErr = cmp.Or(err, supervisorErr); facts.VerifyErr == nil && bucket != nil {
-		facts.Bucket.TokenHash, facts.Bucket.Found, facts.VerifyErr = supervisor.FindSnapshot(ctx, *bucket, name)
+	facts.VerifyErr = cmp.Or(err, supervisorErr)
+	for _, folder := range folders {
+		if facts.VerifyErr == nil && !facts.Bucket.Found {
+			facts.Bucket.TokenHash, facts.Bucket.Found, facts.VerifyErr = supervisor.FindSnapshot(ctx, folder, name)
+		}
 	}
 }
 

@@ -171,6 +171,7 @@ func (r *Reconciler) loadRecords(ctx context.Context, s *scope) error {
 	if repaired {
 		s.parseRecord()
 	}
+	s.findSnapshotFolder()
 	// An invalid snapshots annotation is ignored. It will be overwritten the next time the snapshots are listed.
 	recorded, _ := snapshot.RecordOf(s.ControlPlane)
 	s.tokenHashes = snapshot.TokenHashes(ctx, r.Client, client.ObjectKeyFromObject(s.Cluster))

@@ -69,13 +69,13 @@ func configMatches(spec *controlplanev1.KThreesControlPlaneSpec, config *bootstr
 	return rendered.Equal(current, desired, spec.Version)
 }
 
-// effectiveSpecs returns the spec of a server's KThreesConfig and the desired one, both with the network settings that the server
-// inherited from the Cluster. Setting the same values explicitly therefore does not cause a rollout.
+// effectiveSpecs returns the spec of a server's KThreesConfig and the desired one, both with the network settings and the snapshot
+// defaults that the server inherited. Neither a new default nor setting the same values explicitly therefore causes a rollout.
 func effectiveSpecs(spec *controlplanev1.KThreesControlPlaneSpec, config *bootstrapv1.KThreesConfig) (current, desired *bootstrapv1.KThreesConfigSpec) {
-	// Ignore the error: if the cluster network annotation is invalid, the two specs are compared without the Cluster's network
-	// settings.
+	// Ignore the errors: if an annotation is invalid, the two specs are compared without its settings.
 	network, _ := clusternetwork.OfConfig(config)
-	return clusternetwork.Apply(network, &config.Spec), clusternetwork.Apply(network, &spec.KThreesConfigSpec)
+	snapshots, _ := k3s.SnapshotDefaultsOf(config)
+	return snapshots.Apply(clusternetwork.Apply(network, &config.Spec)), snapshots.Apply(clusternetwork.Apply(network, &spec.KThreesConfigSpec))
 }
 
 // dueReasons returns the time-based reasons for a rollout: spec.rollout.after and expiring certificates.

@@ -14,7 +14,7 @@ import (
 // SettingsOf returns the effective snapshot settings of a control plane's servers, without the credentials from the S3
 // Secret. Use [ReadSettings] for a request to K3s.
 func SettingsOf(controlPlane *controlplanev1.KThreesControlPlane) k3s.SnapshotSettings {
-	return k3s.SnapshotSettingsOf(&controlPlane.Spec.KThreesConfigSpec, k3s.S3Credentials{})
+	return k3s.SnapshotSettingsOf(ownFolder(controlPlane).Apply(&controlPlane.Spec.KThreesConfigSpec), k3s.S3Credentials{})
 }
 
 // ReadSettings returns the effective snapshot settings of a control plane's servers, with the credentials from the S3 Secret.
@@ -32,7 +32,7 @@ func ReadSettings(ctx context.Context, reader client.Reader, controlPlane *contr
 	if err != nil {
 		return k3s.SnapshotSettings{}, fmt.Errorf("reading the S3 credentials: %w", err)
 	}
-	return k3s.SnapshotSettingsOf(spec, credentials), nil
+	return k3s.SnapshotSettingsOf(ownFolder(controlPlane).Apply(spec), credentials), nil
 }
 
 // Bucket returns the S3 bucket for a control plane's snapshots, including its credentials, or nil if the spec configures no
@@ -40,4 +40,23 @@ func ReadSettings(ctx context.Context, reader client.Reader, controlPlane *contr
 func Bucket(ctx context.Context, reader client.Reader, controlPlane *controlplanev1.KThreesControlPlane) (*k3s.SnapshotBucket, error) {
 	settings, err := ReadSettings(ctx, reader, controlPlane)
 	return settings.Bucket, err
+}
+
+// Folders returns each place in the bucket that can have a control plane's snapshots, with the credentials. The current folder is
+// first. The result is empty if the spec configures no bucket.
+func Folders(ctx context.Context, reader client.Reader, controlPlane *controlplanev1.KThreesControlPlane) ([]k3s.SnapshotBucket, error) {
+	bucket, err := Bucket(ctx, reader, controlPlane)
+	return foldersIn(bucket, controlPlane), err
+}
+
+func foldersIn(bucket *k3s.SnapshotBucket, controlPlane *controlplanev1.KThreesControlPlane) []k3s.SnapshotBucket {
+	switch {
+	case bucket == nil:
+		return nil
+	case !HasOwnFolder(controlPlane):
+		return []k3s.SnapshotBucket{*bucket}
+	}
+	topLevel := *bucket
+	topLevel.Folder = ""
+	return []k3s.SnapshotBucket{*bucket, topLevel}
 }

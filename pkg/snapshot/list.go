@@ -62,7 +62,7 @@ func List(ctx context.Context, workload client.Reader) ([]Snapshot, error) {
 }
 
 // ListOf returns the snapshots that K3s lists in the workload cluster, newest first. Unlike [List], it omits S3 snapshots outside
-// the bucket and folder that the control plane's spec configures.
+// the control plane's [Folders].
 func ListOf(ctx context.Context, workload client.Reader, controlPlane *controlplanev1.KThreesControlPlane) ([]Snapshot, error) {
 	return listExcept(ctx, workload, inOtherFolder(controlPlane))
 }

@@ -14,7 +14,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// inOtherFolder returns a predicate that matches S3 snapshots outside the bucket and folder configured in the spec. The filter is
+// inOtherFolder returns a predicate that matches S3 snapshots outside the control plane's [Folders]. The filter is
 // needed because K3s lists snapshots by prefix, so the list for folder edge-1 includes those in edge-10.
 //
 // The predicate matches nothing if the folder is unknown, because it is configured in the workload cluster or depends on instance
@@ -24,8 +24,11 @@ func inOtherFolder(controlPlane *controlplanev1.KThreesControlPlane) func(Snapsh
 	if bucket == nil || strings.Contains(bucket.Location(""), "{{") {
 		return func(Snapshot) bool { return false }
 	}
+	folders := foldersIn(bucket, controlPlane)
 	return func(s Snapshot) bool {
-		return s.InBucket() && path.Clean(s.Location) != path.Clean(bucket.Location(s.Name))
+		return s.InBucket() && !slices.ContainsFunc(folders, func(folder k3s.SnapshotBucket) bool {
+			return path.Clean(s.Location) == path.Clean(folder.Location(s.Name))
+		})
 	}
 }
 

@@ -45,6 +45,9 @@ type Snapshot struct {
 // InBucket reports whether the snapshot is stored in S3. A local snapshot is lost with its server.
 func (s *Snapshot) InBucket() bool { return strings.HasPrefix(s.Location, "s3://") }
 
+// AtTopLevel reports whether the snapshot is stored in S3, and in no folder.
+func (s *Snapshot) AtTopLevel() bool { return s.InBucket() && strings.Count(s.Location, "/") == 3 }
+
 // Find returns the snapshot with the given name or path, or nil. The name "latest" selects the newest snapshot in S3. The
 // snapshots must be sorted by [NewestFirst].
 func Find(snapshots []Snapshot, name string) *Snapshot {
@@ -65,7 +68,7 @@ func Find(snapshots []Snapshot, name string) *Snapshot {
 const maxRecorded = 9
 
 // RecordOf returns the snapshots that are recorded in the control plane's annotation, newest first. It omits S3 snapshots outside
-// the bucket and folder that the spec configures.
+// the control plane's [Folders].
 func RecordOf(controlPlane *controlplanev1.KThreesControlPlane) ([]Snapshot, error) {
 	value := controlPlane.Annotations[controlplanev1.SnapshotsAnnotation]
 	if value == "" {

@@ -25,7 +25,7 @@ func TestRestoreSnapshot_KeepsRunningServersIfItCannotSucceed(t *testing.T) {
 			change: func(cp *controlplanev1.KThreesControlPlane) {
 				cp.Annotations[controlplanev1.SnapshotsAnnotation] = `[{"name":"pruned","created":"2100-01-01T00:00:00Z","location":"s3://bucket/pruned"}]`
 			},
-			message: "does not exist at s3://bucket/pruned",
+			message: "Snapshot pruned does not exist at s3://bucket/",
 		},
 		"the spec has a different folder": {
 			change: func(cp *controlplanev1.KThreesControlPlane) {

@@ -37,6 +37,10 @@ const RestoreDiscardsAnnotation = "bootstrap.cluster.x-k8s.io/k3s-restore-discar
 // configuration drop-in files override them.
 const ClusterNetworkAnnotation = "bootstrap.cluster.x-k8s.io/k3s-cluster-network"
 
+// SnapshotDefaultsAnnotation on a server's KThreesConfig holds, as JSON, the folder and the retention that the server uses in the
+// bucket if its spec names no folder. The control plane controller sets it when it creates the server or updates it in place.
+const SnapshotDefaultsAnnotation = "bootstrap.cluster.x-k8s.io/k3s-snapshot-defaults"
+
 // DataSecretLabel marks bootstrap data Secrets, so that the bootstrap provider recognizes them even without an owner reference.
 const DataSecretLabel = "bootstrap.cluster.x-k8s.io/k3s-data"
 

@@ -108,6 +108,9 @@ type Machine struct {
 	// path.
 	Snapshot string
 
+	// OwnSnapshotFolder is true if the operator chose the folder in the bucket. Snapshot may then be at the bucket's top level.
+	OwnSnapshotFolder bool
+
 	// BackdatePasswords is true if a server backdates the K3s passwd file before each start. Set it for a cluster whose tokens were
 	// rotated, where the datastore may hold a different agent token than the server's configuration. It has no effect on a worker.
 	BackdatePasswords bool

@@ -22,7 +22,11 @@ func (m Machine) restoreFiles() []File {
 	}
 	// systemd runs this command before every start of K3s, but the snapshot must be restored only once. The command therefore
 	// does nothing if restore.sh is missing. That script is deleted with the other files in [Dir] as soon as K3s is running.
-	run := "test ! -e " + at + " || exec sh " + strings.Join(arguments, " ")
+	shell := "sh "
+	if m.OwnSnapshotFolder {
+		shell = "env OWN_FOLDER=true sh "
+	}
+	run := "test ! -e " + at + " || exec " + shell + strings.Join(arguments, " ")
 	// The passwd file is backdated, because K3s rewrites it on every start if the agent token differs from the token in the snapshot.
 	return []File{
 		{Path: restorePath, Content: []byte("[Service]\nExecStartPre=/bin/sh -c " + systemdQuoted(run) + "\n" + backdate(m.Config.DataDir()))},

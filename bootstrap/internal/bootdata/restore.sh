@@ -61,12 +61,18 @@ fi
 
 # K3s exits with 0 even if it is interrupted, so only this line proves success. The empty flags override config.yaml.
 restore() {
+	rm -rf "$data/server/db/etcd" "$data"/server/db/etcd-old-* "$data/server/db/reset-flag"
 	# K3s refuses a flag if the configuration has its other form.
 	no_log=--log=
 	! grep -Eqs "^[\"']?l[\"']? *:" /etc/rancher/k3s/config.yaml.d/*.y*ml || no_log=-l=
 	# shellcheck disable=SC2145 # The first argument is the path, and the others are further flags.
 	k3s server --server= $no_log --etcd-snapshot-dir= --cluster-reset --cluster-reset-restore-path="$@" 2>&1 | tee "$log"
 	grep -q 'cluster membership has been reset' "$log"
+}
+
+# A snapshot from before the cluster had its own folder is at the top level of the bucket.
+download() {
+	restore "$1" || { [ -n "${OWN_FOLDER-}" ] && say "trying the top level of the bucket" && restore "$1" --etcd-s3-folder=; }
 }
 
 # Some releases of K3s can't restore a compressed snapshot, which is a zip archive with one file.
@@ -87,13 +93,12 @@ if other_answers "$@"; then
 	say "a server answers at $url. Waiting for it to stop" >&2
 	exit 1
 fi
-rm -rf "$data/server/db/etcd" "$data"/server/db/etcd-old-* "$data/server/db/reset-flag"
 say "restoring $snapshot"
 case $snapshot in
 /*.zip) unpack "$snapshot" ;;
 /*) restore "$snapshot" --etcd-s3=false ;;
-*.zip) restore "$snapshot" || unpack "$data/server/db/snapshots/$snapshot" ;;
-*) restore "$snapshot" ;;
+*.zip) download "$snapshot" || unpack "$data/server/db/snapshots/$snapshot" ;;
+*) download "$snapshot" ;;
 esac
 
 # A restored Node with this machine's name would keep its old provider ID. Delete it before the kubelet starts.

@@ -2,6 +2,7 @@ package bootdata
 
 import (
 	"net/netip"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -63,6 +64,32 @@ func TestRestore_TakesWhatSnapshotsThereAre(t *testing.T) {
 			require.NoError(t, err, out)
 			require.Equal(t, reset+strings.Join(tc.want, "\n"+reset)+"\n", c.Read("/root/calls"))
 			require.False(t, c.Exists(dataDir+"/server/db/unpacked"))
+		})
+	}
+}
+
+func TestRestore_TriesTheTopLevelOnlyForTheClustersOwnFolder(t *testing.T) {
+	t.Parallel()
+	const onlyAtTopLevel = `case $* in *--etcd-s3-folder=) ;; *) echo "k3s $*" >>/root/calls; echo "The specified key does not exist"; exit 1;; esac; `
+	for name, tc := range map[string]struct {
+		ownFolder bool
+		k3s       string
+		attempts  int
+		restored  bool
+	}{
+		"in the folder":               {true, resets, 1, true},
+		"at the top level":            {true, onlyAtTopLevel + resets, 2, true},
+		"the user has set the folder": {false, onlyAtTopLevel + resets, 1, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c, m := computer.New(t), testMachine(RestoredServer)
+			m.Snapshot, m.OwnSnapshotFolder = "s", tc.ownFolder
+			write(t, c, m)
+			c.Command("k3s", tc.k3s)
+			variables := regexp.MustCompile(`OWN_FOLDER=\S+`).FindAllString(c.Read(restorePath), 1)
+			out, err := restore(c, m, variables...)
+			require.Equal(t, tc.restored, err == nil, out)
+			require.Equal(t, tc.attempts, strings.Count(c.Read("/root/calls"), "\n"))
 		})
 	}
 }

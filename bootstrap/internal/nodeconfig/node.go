@@ -33,6 +33,9 @@ type Node struct {
 	// Network holds the network settings that a server inherits from the Cluster's spec.clusterNetwork.
 	Network clusternetwork.Network
 
+	// Snapshots holds a server's defaults for the bucket.
+	Snapshots k3s.SnapshotDefaults
+
 	// Peers lists the addresses of the other servers. It is used only for a server that joins or restores a cluster.
 	Peers []netip.Addr
 
@@ -40,10 +43,10 @@ type Node struct {
 	WorkerTaints []string
 }
 
-// EffectiveSpec returns the spec with the Cluster's network settings applied. The result also contains any K3s config drop-in
-// files that were read from Secrets, so never store or log it.
+// EffectiveSpec returns the spec with the Cluster's network settings and snapshot defaults applied. The result also contains any
+// K3s config drop-in files that were read from Secrets, so never store or log it.
 func (n *Node) EffectiveSpec() *bootstrapv1.KThreesConfigSpec {
-	return clusternetwork.Apply(n.Network, &n.Content.spec)
+	return n.Snapshots.Apply(clusternetwork.Apply(n.Network, &n.Content.spec))
 }
 
 // Assemble returns the node's settings and files, or a [*SpecError] if the spec is invalid. Only the first server receives the CAs'
@@ -53,6 +56,7 @@ func (n *Node) Assemble() (bootdata.Machine, error) {
 	m := bootdata.FromSpec(spec)
 	m.Role, m.Version, m.Endpoint, m.Peers = n.Role, n.Version, n.Endpoint, n.Peers
 	m.Registries, m.SettingsFiles, m.Files = n.Content.Registries, n.Content.settingsFiles, n.Content.Files
+	m.OwnSnapshotFolder = n.Snapshots.AppliesTo(&n.Content.spec)
 	joinToken, agentToken, err := n.tokens()
 	if err != nil {
 		return m, err

@@ -4115,8 +4115,9 @@ spec:
                             minLength: 1
                             type: string
                           folder:
-                            description: folder is the folder in the bucket where
-                              snapshots are stored (etcd-s3-folder).
+                            description: |-
+                              folder is the folder in the bucket where snapshots are stored (etcd-s3-folder). Defaults to the cluster's own folder,
+                              <namespace>/<cluster>-<random suffix>. Two clusters in one folder prune each other's snapshots.
                             maxLength: 512
                             minLength: 1
                             type: string
@@ -4138,10 +4139,11 @@ spec:
                             type: string
                           retention:
                             description: |-
-                              retention is the total number of snapshots to keep in the bucket, across all servers (etcd-s3-retention). Defaults to
+                              retention is the total number of snapshots to keep in the bucket, across all servers (etcd-s3-retention). Without folder,
+                              it defaults to five for each server, and to at least 15 and etcdSnapshots.retention. With folder, it defaults to
                               etcdSnapshots.retention, except in K3s v1.33.4-v1.33.9, v1.34.0-v1.34.5 and v1.35.0-v1.35.2, where it defaults to 5.
 
-                              If you add this field and its value equals etcdSnapshots.retention, no rollout starts. Existing servers that run one of the
+                              If you add this field beside folder and its value equals etcdSnapshots.retention, no rollout starts. Existing servers that run one of the
                               listed K3s versions then continue to keep 5 snapshots until you roll them out manually. The SnapshotsUpToDate condition
                               reports when a manual rollout is needed.
                             format: int32

@@ -36,6 +36,9 @@ func (w *Writer) Commit(ctx context.Context, machine *clusterv1.Machine, update 
 		}
 		if update.Settings != nil {
 			config.Spec = *update.Settings.Apply(&config.Spec).DeepCopy()
+			if defaults := update.Settings.SnapshotDefaults; defaults != nil {
+				defaults.Annotate(config)
+			}
 		}
 		if err := w.Client.Patch(ctx, config, client.MergeFrom(before)); err != nil {
 			return fmt.Errorf("writing the in-place update to KThreesConfig %s: %w", config.Name, err)

@@ -18,6 +18,7 @@ import (
 	"github.com/capk3s/capk3s/bootstrap/rendered"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
 	"github.com/capk3s/capk3s/internal/spec/clusternetwork"
+	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
 // Writer creates, updates and deletes the objects of a Group.
@@ -28,6 +29,9 @@ type Writer struct {
 	APIReader client.Reader
 	Deleter   capicontrollerutil.ClientWithDeleteResponse
 	Recorder  events.EventRecorder
+
+	// SnapshotDefaults is the folder and the retention in the bucket that [Writer.Create] gives a server.
+	SnapshotDefaults k3s.SnapshotDefaults
 
 	// Written is called after a Machine is created, deleted or given a new version, with the resourceVersion of that write.
 	Written func(resourceVersion string)
@@ -52,6 +56,7 @@ func (w *Writer) Create(ctx context.Context, c *Creation, name string, network c
 		return err
 	}
 	config := w.Config(c, name, network)
+	w.SnapshotDefaults.Annotate(config)
 	if err := w.Client.Create(ctx, config, client.FieldOwner(fieldManager)); err != nil {
 		return fmt.Errorf("creating KThreesConfig %s: %w", name, err)
 	}

@@ -58,9 +58,10 @@ func (c *Catalog) HasFresh(prefix string, since time.Time) bool {
 }
 
 // Merge combines the snapshots that K3s has just listed with the previously known ones, and returns them newest first. It
-// preserves two things that K3s's list can lack: the K3s version of a snapshot whose server has been replaced, and S3 snapshots
-// that a new server has not discovered yet.
+// preserves three things that K3s's list can lack: the K3s version of a snapshot whose server has been replaced, S3 snapshots
+// that a new server has not discovered yet, and those from before the cluster had its own folder.
 func (c *Catalog) Merge(listed []snapshot.Snapshot, view *etcd.View) []snapshot.Snapshot {
+	omitsTopLevel := c.mayOmitTopLevel(listed)
 	// Other clusters may use the same S3 folder. Remove their snapshots from the list: they were encrypted with a token that this
 	// cluster has never used. Skip this step if the current token is not available. TokenHashes may then lack the token that the
 	// servers use, so this cluster's own snapshots would be removed too.
@@ -86,12 +87,28 @@ func (c *Catalog) Merge(listed []snapshot.Snapshot, view *etcd.View) []snapshot.
 			// Keep the token hash that the operator recorded earlier for this snapshot, because K3s may now report a wrong hash.
 			// After K3s has pruned a snapshot's local copy, it may list the S3 copy with the hash of a newer token.
 			listed[i].TokenHash = cmp.Or(known.TokenHash, listed[i].TokenHash)
-		case known.InBucket() && !known.Created.Time.Before(newest) && c.hasNewServer(view):
+		case known.AtTopLevel() && omitsTopLevel, known.InBucket() && !known.Created.Time.Before(newest) && c.hasNewServer(view):
 			listed = append(listed, known)
 		}
 	}
 	slices.SortFunc(listed, snapshot.NewestFirst)
 	return listed
+}
+
+// mayOmitTopLevel reports whether a snapshot at the top level of the bucket can exist although K3s does not list it. A server that
+// uses the cluster's own folder removes all others from the list. A server that has pruned the top level lists as many as it keeps.
+func (c *Catalog) mayOmitTopLevel(listed []snapshot.Snapshot) bool {
+	if !snapshot.HasOwnFolder(c.ControlPlane) {
+		return false
+	}
+	count := 0
+	for i := range listed {
+		if listed[i].AtTopLevel() {
+			count++
+		}
+	}
+	kept, _ := k3s.S3Retention(&c.ControlPlane.Spec.KThreesConfigSpec, c.ControlPlane.Spec.Version)
+	return kept < 1 || count < kept
 }
 
 // hasNewServer reports whether any server is less than an hour old. If so, K3s's snapshot list may be incomplete, because K3s

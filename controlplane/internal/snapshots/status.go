@@ -97,17 +97,18 @@ func isOverdue(schedule string, since, now time.Time) bool {
 	return !second.IsZero() && now.After(second.Add(listingDelay))
 }
 
-// retentionDifference returns a warning if the servers keep a different number of S3 snapshots than the spec requests, and ""
-// otherwise.
+// retentionDifference returns a warning if a server keeps a different number of S3 snapshots than a new server would, or keeps
+// them in a different place. Otherwise it returns "".
 func (c *Catalog) retentionDifference(isOutdated collections.Func) string {
 	if !c.HasBucket() {
 		return ""
 	}
 	spec := &c.ControlPlane.Spec
-	// Both warnings ask the user to start a rollout. Setting s3.retention to the value of etcdSnapshots.retention does not start
-	// one, because the operator considers the configuration unchanged.
+	// The warnings ask the user to start a rollout. Neither a new default nor an s3.retention that equals etcdSnapshots.retention
+	// starts one, because the operator considers the configuration unchanged.
 	restart := fmt.Sprintf("clusterctl k3s rollout restart %s -n %s", c.Cluster.Name, c.Cluster.Namespace)
-	kept, requested := k3s.S3Retention(&spec.KThreesConfigSpec, spec.Version)
+	desired := snapshot.DefaultsOf(c.ControlPlane, &spec.KThreesConfigSpec, c.Configs)
+	kept, requested := k3s.S3Retention(desired.Apply(&spec.KThreesConfigSpec), spec.Version)
 	// If s3.retention is unset, the spec requests the number in etcdSnapshots.retention, but older K3s versions keep 5.
 	if kept != requested {
 		return fmt.Sprintf("K3s %s keeps %d snapshots in the bucket by default, not %d. Set spec.kthreesConfigSpec.serverConfig.etcdSnapshots.s3.retention, then run %s",
@@ -119,7 +120,19 @@ func (c *Catalog) retentionDifference(isOutdated collections.Func) string {
 		if config == nil {
 			continue
 		}
-		if kept, _ := k3s.S3Retention(&config.Spec, machine.Spec.Version); kept != requested && !isOutdated(machine) {
+		defaults, _ := k3s.SnapshotDefaultsOf(config)
+		kept, _ := k3s.S3Retention(defaults.Apply(&config.Spec), machine.Spec.Version)
+		atTopLevel := desired.Folder != "" && defaults.Folder == "" && k3s.NeedsSnapshotFolder(&config.Spec)
+		differs := atTopLevel || kept != requested
+		switch {
+		case !differs || isOutdated(machine):
+		case atTopLevel:
+			return fmt.Sprintf("Machine %s uploads to the top level of the bucket, where other clusters can prune its snapshots. It switches to the "+
+				"folder %s at the next rollout. To start one, run %s", name, desired.Folder, restart)
+		case defaults != desired:
+			return fmt.Sprintf("Machine %s keeps %d snapshots in the bucket, not %d, because it was created for fewer servers. It keeps more after "+
+				"the next rollout. To start one, run %s", name, kept, requested, restart)
+		default:
 			return fmt.Sprintf("Machine %s keeps %d snapshots in the bucket, not %d, because it was created before etcdSnapshots.s3.retention was set. "+
 				"To replace it, run %s", name, kept, requested, restart)
 		}

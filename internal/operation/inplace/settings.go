@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
 // Settings holds the parts of a KThreesConfigSpec that an update can change.
@@ -14,6 +15,9 @@ type Settings struct {
 
 	// Files lists the entries of the new spec.files in order. It is nil if they do not change.
 	Files *[]File `json:"files,omitempty"`
+
+	// SnapshotDefaults is the server's new folder and retention in the bucket. It is nil if they do not change.
+	SnapshotDefaults *k3s.SnapshotDefaults `json:"snapshotDefaults,omitempty"`
 }
 
 // File is an entry of spec.files. An unchanged entry has only its path, because the size of a record is limited.

@@ -296,7 +296,9 @@ func restoreRecords(ctx context.Context, m *target.Management, object *unstructu
 		return err
 	}
 	cp := s.Fields()
-	names := []string{controlplanev1.InitializedAnnotation, controlplanev1.SnapshotsAnnotation, controlplanev1.TokenRotationAnnotation}
+	names := []string{
+		controlplanev1.InitializedAnnotation, controlplanev1.SnapshotsAnnotation, controlplanev1.SnapshotFolderAnnotation, controlplanev1.TokenRotationAnnotation,
+	}
 	// The operator removes the record of an update that has ended. If the control plane has kept its records, do not revive it.
 	if !metav1.HasAnnotation(*cp.Meta, controlplanev1.RecordsRevisionAnnotation) {
 		names = append(names, controlplanev1.InPlaceUpdateAnnotation)

@@ -157,15 +157,24 @@ func (r *run) openSnapshot(ctx context.Context, b *blueprint) error {
 		return r.openSnapshotFile(ctx)
 	}
 	name := r.source.onHost
-	bucket, err := snapshot.Bucket(ctx, b.store(), b.controlPlane)
-	if err != nil || bucket == nil {
+	b.findSnapshotFolder()
+	folders, err := snapshot.Folders(ctx, b.store(), b.controlPlane)
+	if err != nil || len(folders) == 0 {
 		return cmp.Or(err, fmt.Errorf("there is no file %s, and the cluster has no bucket", name))
 	}
 	r.progress.say(r.name, "Checking the snapshot in the bucket")
-	file, err := r.temporaryFile(func(to io.Writer) error { return etcdsnapshot.Download(ctx, *bucket, name, to) })
+	var bucket k3s.SnapshotBucket
+	file, err := r.temporaryFile(func(to io.Writer) (err error) {
+		for _, bucket = range folders {
+			if err = etcdsnapshot.Download(ctx, bucket, name, to); !errors.Is(err, etcdsnapshot.ErrNotInBucket) {
+				break
+			}
+		}
+		return err
+	})
 	switch {
 	case errors.Is(err, etcdsnapshot.ErrNotInBucket):
-		return fmt.Errorf("there is no file %s, and no snapshot %s. If its upload has failed, copy the file from the server's disk", name, bucket.Location(name))
+		return fmt.Errorf("there is no file %s, and no snapshot %s. If its upload has failed, copy the file from the server's disk", name, folders[0].Location(name))
 	case err != nil:
 		r.progress.warn("the snapshot cannot be checked in advance, because this computer cannot download it: %v", err)
 		return ctx.Err()

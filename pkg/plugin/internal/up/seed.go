@@ -30,6 +30,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/snapshot"
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
@@ -105,6 +106,7 @@ func (b *blueprint) addFirstServer(ctx context.Context, first firstServer, recor
 		sshMachine.Annotations[sourceAnnotation] = first.source
 	}
 	config := builder.Config(name, servermachine.Bootstrap{Role: bootstrapv1.RoleInit, Snapshot: first.snapshot, Network: record.Network})
+	b.snapshotDefaults().Annotate(config)
 	annotateCertificates(config)
 	data, err := b.newDataSecret(ctx, config, first.previous)
 	if err != nil {
@@ -124,6 +126,23 @@ func (b *blueprint) addFirstServer(ctx context.Context, first firstServer, recor
 	metav1.SetMetaDataAnnotation(&b.controlPlane.ObjectMeta, controlplanev1.InitializedAnnotation, annotation)
 	b.find("KThreesControlPlane", b.controlPlane.Name).SetAnnotations(b.controlPlane.Annotations)
 	return errors.Join(err, b.put(data, config, sshMachine, machine), b.reload())
+}
+
+// snapshotDefaults returns the first server's folder and retention in the bucket. It records the folder if the cluster needs one.
+func (b *blueprint) snapshotDefaults() k3s.SnapshotDefaults {
+	spec := &b.controlPlane.Spec.KThreesConfigSpec
+	b.findSnapshotFolder()
+	if k3s.NeedsSnapshotFolder(spec) {
+		snapshot.SetFolder(b.controlPlane, snapshot.NewFolder(client.ObjectKeyFromObject(b.cluster)))
+	}
+	return snapshot.DefaultsOf(b.controlPlane, spec, nil)
+}
+
+// findSnapshotFolder records the folder that the operator has given the cluster if the backup predates it.
+func (b *blueprint) findSnapshotFolder() {
+	if k3s.NeedsSnapshotFolder(&b.controlPlane.Spec.KThreesConfigSpec) {
+		snapshot.SetFolder(b.controlPlane, snapshot.DerivedFolder(client.ObjectKeyFromObject(b.cluster), b.record))
+	}
 }
 
 func (b *blueprint) newSSHMachine(meta metav1.ObjectMeta, host string) *infrav1.KThreesSSHMachine {
