@@ -15,6 +15,9 @@ GROUP ?=
 # ONLINE=1 makes test-docker run test-real.
 ONLINE ?=
 
+# $(call selected,GROUPS): not empty if GROUP selects one of the groups.
+selected = $(shell printf '%s\n' $(1) | grep -Ex '$(or $(GROUP),.*)')
+
 # A stamp's name includes the checksum of its script, so changing the script triggers a rebuild.
 DEBIAN_STAMP := $(CAPK3S_CACHE)/docker/stamp-$(firstword $(shell cksum $(BINARIES)/debian.sh))
 VM_STAMP := $(CAPK3S_CACHE)/vm/stamp-$(firstword $(shell cksum $(BINARIES)/vm.sh))
@@ -39,6 +42,8 @@ test-docker: test-real
 endif
 
 test-real test-vm test-faults bench-real: export override K3S_DIR := $(abspath $(or $(K3S_DIR),$(DOWNLOADED_K3S)))
+# Only the hosted groups run a kubelet in the management cluster, whose API server must not be older.
+test-real: $(if $(and $(IS_ROOT),$(call selected,hosted hosted-three)),pinned-binaries pod-binaries)
 test-real: $(if $(IS_ROOT),real-inputs up-previous-modules) ## Run every feature on the docker provider with a real K3s, as root (K3S_DIR=, GROUP=)
 	$(call docker_test,5h,^TestReal$$/^($(or $(GROUP),.*))$$)
 
@@ -68,12 +73,12 @@ bench-real: export override CLUSTER_API_K3S_DIR := $(abspath $(CLUSTER_API_K3S_D
 bench-real: $(if $(IS_ROOT),real-inputs) ## Measure each operation on a real K3s, and the operator's share of it, as root (K3S_DIR=, RUNS=3)
 	$(call docker_test,0,^TestBenchReal$$/^($(or $(GROUP),.*))$$,-v -bench.runs=$(RUNS))
 
-real-inputs: deps docker-deps docker-binaries pod-binaries
+real-inputs: deps docker-deps docker-binaries $(CONTAINER_RUNTIME)
 real-inputs: $(if $(K3S_DIR),,$(DOWNLOADED_K3S)/install.sh $(QUICK_START_K3S:%=$(DOWNLOADED_K3S)/%/k3s))
 
 # The group up-previous builds this release inside the test environment. The other groups do not need the Git history.
 up-previous-modules:
-	@if echo up-previous | grep -Eqx '$(or $(GROUP),.*)'; then go run ./test/releases/cmd/build --release=v0.9.0 --modules-only; fi
+	@$(if $(call selected,up-previous),go run ./test/releases/cmd/build --release=v0.9.0 --modules-only)
 
 $(DOWNLOADED_K3S)/install.sh:
 	@curl -fsSL --retry 3 --create-dirs --output $@ $(K3S_INSTALL_SCRIPT)
@@ -95,7 +100,7 @@ $(CLOUD_INIT_STAMP): | docker-deps
 docker-deps:
 	@$(BINARIES)/deps.sh docker
 
-docker-binaries: $(DEBIAN_STAMP) pinned-binaries $(DOCKER_COMPONENTS) release-test-inputs
+docker-binaries: $(DEBIAN_STAMP) suite-binaries kine $(DOCKER_COMPONENTS) release-test-inputs
 	$(call build,$(BINARIES)/capd,the docker provider,capd-manager,-ldflags '$(CAPI_LDFLAGS)' sigs.k8s.io/cluster-api/test/infrastructure/docker)
 
 $(DEBIAN_STAMP): | docker-deps

@@ -84,18 +84,17 @@ test-quick: ## Run the product's tests that need no API server, and skip those w
 test-unit: test-product test-repository simulation test-integration test-harness ## Run the tests of all packages, including the envtest suites
 
 # test-repository: Test the compatibility with releases, the docs, the manifests, the generators and the test helpers.
-test-repository: test-deps pinned-binaries
+test-repository: test-deps suite-binaries
 	@$(call depending_on,$(THIRD_PARTY_BINARIES) config) go run ./test/envtest/cmd/share $(GO_TEST) $(REPOSITORY_PACKAGES)
 	$(show_totals)
 
-# "make test" sets CAPK3S_REPRESENTATIVE. Without it, the suite includes the tests that need the pinned Kubernetes.
-test-product: test-deps $(if $(CAPK3S_REPRESENTATIVE),demo-binaries,pinned-binaries) ## Run the unit and envtest suites of the product, with 100 simulated clusters
+test-product: test-deps demo-binaries ## Run the unit and envtest suites of the product, with 100 simulated clusters
 	@$(call depending_on,$(THIRD_PARTY_BINARIES) config) go run ./test/envtest/cmd/share $(GO_TEST) $(PRODUCT_PACKAGES)
 	$(show_totals)
 
 # The race detector makes the suite CPU-bound, so more clusters at once only bring each step closer to its timeout.
 RACE_PARALLELISM := $(if $(findstring -race,$(GO_TEST_FLAGS)),-parallel 5)
-test-integration: test-deps pinned-binaries ## Run both providers against Cluster API's controllers and a fake K3s
+test-integration: test-deps suite-binaries ## Run both providers against Cluster API's controllers and a fake K3s
 	@$(call depending_on,$(THIRD_PARTY_BINARIES) $(BIN)/capk3s-manager) $(GO_TEST) $(RACE_PARALLELISM) ./test/integration
 	$(show_totals)
 
@@ -131,7 +130,7 @@ test-smoke-oldest: test-deps pinned-binaries oldest-kubernetes oldest-capi ## Ru
 	$(show_totals)
 
 # test-e2e-core: Run the core end-to-end scenarios.
-test-e2e-core: test-deps pinned-binaries
+test-e2e-core: test-deps suite-binaries
 	$(call e2e,-short)
 	$(show_totals)
 
@@ -146,14 +145,14 @@ test-release: deps test-binaries release-test-inputs ## Release the operator int
 	$(GO_TEST_E2E) -count=1 -timeout 30m $(GO_TEST_FLAGS) ./test/quickstart
 
 .PHONY: test-power-cuts
-test-power-cuts: test-deps pinned-binaries ## Cut the power at each step of each script that changes a host, as root
+test-power-cuts: test-deps suite-binaries ## Cut the power at each step of each script that changes a host, as root
 	$(if $(IS_ROOT),,$(error $@ needs root, because it mounts loop devices. Run: sudo make $@ PATH="$$PATH"))
 	go run ./test/envtest/cmd/share $(GO_TEST) -tags e2e -count=1 -run 'PowerCut|LostWrites|LosesWrites' \
 		./test/powercut ./bootstrap/internal/... ./internal/existinghosts/... ./internal/nodetask/... ./pkg/plugin/internal/output ./pkg/plugin/internal/up
 
 # The binaries that the plugins' tests build are for this computer, because no emulator is registered with its kernel.
 .PHONY: test-arm64
-test-arm64: test-deps pinned-binaries $(DOCKER_COMPONENTS) release-test-inputs ## Run the plugins' tests, and the quick start with the release's image, for arm64 under qemu-user
+test-arm64: test-deps suite-binaries $(DOCKER_COMPONENTS) release-test-inputs ## Run the plugins' tests, and the quick start with the release's image, for arm64 under qemu-user
 	@$(BINARIES)/deps.sh arm64
 	go run ./test/envtest/cmd/share env GOARCH=arm64 $(GO_TEST) -count=1 -timeout 2h -exec 'env -u GOARCH qemu-aarch64' ./pkg/plugin/...
 	EMULATED_ARCHITECTURE=arm64 $(GO_TEST_E2E) -count=1 -timeout 60m -run TestQuickStart/published $(GO_TEST_FLAGS) ./test/quickstart

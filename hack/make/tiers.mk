@@ -4,12 +4,11 @@
 
 ##@ Check a change
 
-# EXTENDED=1 includes the tests that call tier.Extended, which need the pinned Kubernetes.
+# EXTENDED=1 includes the tests that call tier.Extended.
 EXTENDED ?=
-IS_EXTENDED := $(filter-out 0,$(EXTENDED))
 
 VERIFY_STAGES := generate-check lint-root lint-modules
-TEST_STAGES := test-deps $(if $(IS_EXTENDED),pinned-binaries,demo-binaries) test-product+test-smoke
+TEST_STAGES := test-deps demo-binaries test-product+test-smoke
 EXTENDED_STAGES := test-repository+simulation test-integration test-e2e-core
 # The other end-to-end stages are subsets of test-e2e.
 ALL_STAGES := deps generate-check test-binaries pod-binaries lint test-product test-repository+simulation test-plain \
@@ -22,7 +21,7 @@ stages = @MAKE='$(MAKE)' hack/make/stages.sh $(1)
 verify: ## Check the generated files, and lint every module
 	+$(call stages,$(VERIFY_STAGES))
 
-test test-quick: export CAPK3S_REPRESENTATIVE := $(if $(IS_EXTENDED),,1)
+test test-quick: export CAPK3S_REPRESENTATIVE := $(if $(filter-out 0,$(EXTENDED)),,1)
 
 test: ## Run the unit and envtest suites, 100 simulated clusters and the smoke test (EXTENDED=1 adds the exhaustive tests)
 	+$(call stages,$(TEST_STAGES))
@@ -32,6 +31,8 @@ test: ## Run the unit and envtest suites, 100 simulated clusters and the smoke t
 test-extended:
 	+$(call stages,$(EXTENDED_STAGES))
 
+# With the pinned Kubernetes, no test may skip for an old API server; see tier.NeedsPinnedKubernetes.
+test-all: export CAPK3S_PINNED_KUBERNETES := 1
 test-all: ## Run every check and suite, including Velero, conformance, fleet, release and, as root, Docker
 	+$(call stages,$(ALL_STAGES))
 	$(if $(IS_ROOT),,@echo 'Left out: $(call needs_root,test-docker)')

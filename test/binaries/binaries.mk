@@ -3,7 +3,8 @@
 # downloaded if possible (download.mk, conda.mk); everything else is built. The results
 # are cached outside the checkout, so that a fresh clone can reuse them.
 #
-# Targets: demo-binaries, pinned-binaries, test-binaries, deps. pods.mk adds pod-binaries.
+# Targets: demo-binaries, suite-binaries, pinned-binaries and test-binaries, of which each includes the previous one; kine; deps.
+# pods.mk adds pod-binaries.
 
 ##@ Install test dependencies
 
@@ -70,10 +71,13 @@ KUBECTL := $(if $(filter kubectl,$(KUBERNETES_PROGRAMS)),$(BIN),$(KUBEBUILDER_AS
 demo-binaries: any-kubernetes $(if $(ETCD_PROGRAMS),$(ETCD_STAMP))
 demo-binaries: $(CAPI_STAMP) $(CAPI_COMPONENTS) $(CERT_MANAGER_CRDS) demo-binaries-repo
 
-# The extended tests and the suites beyond "make test" need the pinned Kubernetes.
-.PHONY: pinned-binaries
-pinned-binaries: $(if $(KUBERNETES_PROGRAMS),$(KUBERNETES_STAMP)) demo-binaries kine
+.PHONY: suite-binaries
+suite-binaries: demo-binaries
 	$(call build,test/k3s,the S3 server,,./cmd/s3-server)
+
+# This target may build Kubernetes, so no stage of .ci/run depends on it.
+.PHONY: pinned-binaries
+pinned-binaries: $(if $(KUBERNETES_PROGRAMS),$(KUBERNETES_STAMP)) suite-binaries kine
 
 .PHONY: test-binaries
 test-binaries: pinned-binaries $(DOCKER_COMPONENTS) $(VELERO_STAMP) $(VELERO_CRDS) test-binaries-repo ## Build the binaries that the tests run (cached outside the checkout)

@@ -1,5 +1,5 @@
-# conda-forge's Kubernetes, which takes seconds to install. It replaces the pinned version in "make demo", "make test" and
-# "make bench-fleet" if that can only be built.
+# conda-forge's Kubernetes, which takes seconds to install. It replaces the pinned version if that can only be built,
+# except in the suites that depend on pinned-binaries.
 #
 # Target: any-kubernetes.
 

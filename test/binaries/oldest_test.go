@@ -19,7 +19,7 @@ for binary in kube-apiserver kube-controller-manager kubectl; do echo "$spec" >"
 
 func TestOldestKubernetes_UsesCondaForgeOnlyIfTheReleaseIsUnavailable(t *testing.T) {
 	requireCurl(t)
-	oldest := projects(t)[3]
+	oldest := projects(t)[2]
 	pinned := `^kubernetes-server==` + strings.TrimPrefix(oldest.version, "v") + `\[sha256=[0-9a-f]{64}\]\n$`
 	for name, tt := range map[string]struct {
 		unavailable, noMicromamba bool

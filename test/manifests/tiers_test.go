@@ -17,7 +17,7 @@ func TestTiers_MakeTestNeedsNoVeleroPostgreSQLOrDocker(t *testing.T) {
 	t.Parallel()
 	quick, all := dryRun(t, "test", "IS_ROOT=yes"), dryRun(t, "test-all", "IS_ROOT=yes")
 	for _, heavy := range []string{
-		"cmd/velero", "deps.sh all", " ./test/integration", "./conformance", "./test/quickstart", "-C test/fleet", "debian.sh", "TestDocker", "./kubelet", "runtime.sh",
+		"cmd/velero", "k3s-io/kine", "deps.sh all", " ./test/integration", "./conformance", "./test/quickstart", "-C test/fleet", "debian.sh", "TestDocker", "./kubelet", "runtime.sh",
 		"hack/release-tools", "generate-check.sh", "golangci-lint run", "/test/manifests",
 	} {
 		assert.NotContains(t, quick, heavy)
@@ -50,6 +50,21 @@ func TestTiers_CIRunsTheExtendedTests(t *testing.T) {
 func TestTiers_QuickBuildsNoKubernetes(t *testing.T) {
 	t.Parallel()
 	assert.NotContains(t, dryRun(t, "test-quick"), "kube-apiserver")
+}
+
+func TestTiers_OnlySuitesWithAKubeletOrAllTestsRequireThePinnedKubernetes(t *testing.T) {
+	t.Parallel()
+	// The rule for any Kubernetes has the build as its last resort. The rule for the pinned version adds a second one.
+	const build = "building Kubernetes"
+	for command, wantPinned := range map[string]bool{
+		"test-product EXTENDED=1": false, "test-smoke": false, "test-repository": false, "test-integration": false, "test-e2e-core": false,
+		"test-docker": false, "test-real GROUP=readme|rotations": false,
+		"test-real": true, "test-real GROUP=hosted": true, "test-binaries": true,
+	} {
+		words := strings.Fields(command + " IS_ROOT=yes")
+		commands := dryRun(t, words[0], words[1:]...)
+		assert.Equal(t, wantPinned, strings.Count(commands, build) > 1, command)
+	}
 }
 
 func TestTiers_CIBuildsNoReleaseTool(t *testing.T) {

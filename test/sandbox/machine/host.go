@@ -33,7 +33,7 @@ type Host struct {
 	Dir string
 	// LogDir holds one folder of logs a machine, which outlives the machine.
 	LogDir string
-	// BinDir holds the test programs: sandbox-machine, k3s-launcher, k3s-emulator,
+	// BinDir holds the test programs: sandbox-machine, k3s-launcher, k3s-emulator, kine,
 	// kube-apiserver, kubectl.
 	BinDir string
 	// AssetsDir, if not empty, holds the kube-apiserver and kubectl that

@@ -23,7 +23,6 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
-	"github.com/capk3s/capk3s/test/programs"
 	"github.com/capk3s/capk3s/test/tier"
 )
 
@@ -100,13 +99,10 @@ func hasMutatingPolicies(t *testing.T) bool {
 	return true
 }
 
-// requireMutatingPolicies ends a test if the API server has no mutating policies. "make test" skips the test, because it may use the
-// older Kubernetes from conda-forge. With EXTENDED=1 the test fails, because make must then provide the pinned version.
 func requireMutatingPolicies(t *testing.T) {
 	t.Helper()
 	if !hasMutatingPolicies(t) {
-		tier.Extended(t)
-		programs.Skip(t, errors.New(`the test needs kube-apiserver 1.36 or later; run "make test-binaries"`))
+		tier.NeedsPinnedKubernetes(t, "MutatingAdmissionPolicy")
 	}
 }
 
