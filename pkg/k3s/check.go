@@ -32,6 +32,7 @@ func CheckServer(spec *bootstrapv1.KThreesConfigSpec, endpoint Endpoint, version
 	c.checkDropIns()
 	c.checkNode()
 	c.checkNetwork()
+	c.checkIngressPorts()
 	c.checkDropped()
 	return c.problems
 }

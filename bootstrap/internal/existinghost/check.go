@@ -73,6 +73,12 @@ func Checks(spec *bootstrapv1.KThreesConfigSpec, m bootdata.Machine) string {
 	for _, port := range tcpPorts(m, config, hasKubelet) {
 		add("require_free_port", "tcp", port)
 	}
+	if hasKubelet {
+		// A worker's settings do not show whether the servers disable Traefik.
+		for _, port := range config.IngressPorts() {
+			add("warn_about_ingress_port", port)
+		}
+	}
 	// A worker gets the backend from the servers, so it is unknown here.
 	if m.Role != bootdata.Worker && hasKubelet && cmp.Or(config.Effective("flannel-backend"), "vxlan") == "vxlan" {
 		add("require_free_vxlan_port")

@@ -1,6 +1,7 @@
 package existinghost
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -115,6 +116,20 @@ func TestRender_NamesWhyAHostIsUnfitUnlessTheSpecAllowsIt(t *testing.T) {
 			tc.allow(h, &m)
 			assert.Empty(t, h.bootstrap(m, "own"))
 		})
+	}
+}
+
+func TestChecks_WarnIfTraefikWouldTakeThePortOfAProgram(t *testing.T) {
+	t.Parallel()
+	for disabled, warns := range map[string]bool{"coredns": true, "traefik": false, "servicelb": false} {
+		h, m := newHost(t), sshMachine()
+		h.useRealNetwork()
+		m.Config["disable"] = []string{disabled}
+		h.Write("/test/checks.sh", "machine=any\n"+settings(m)+hostscript.Common+hostscript.Preflight+Checks(&bootstrapv1.KThreesConfigSpec{}, m))
+		require.Empty(t, h.sh(listen("443")+"; sh /test/checks.sh >/test/checks.log"))
+		output := h.Read("/test/checks.log")
+		assert.Equal(t, warns, strings.Contains(output, "a program listens on port 443/tcp"), "without %s: %s", disabled, output)
+		assert.NotContains(t, output, "port 80/tcp")
 	}
 }
 

@@ -93,6 +93,8 @@ func (f endpointFacts) judge() []verdict {
 	virtual, isKnown := findKubeVIP(f.spec)
 	var verdicts []verdict
 	switch owner := f.owner(); {
+	case owner != nil && f.hasIngressPort():
+		verdicts = []verdict{refuse("", "the endpoint %s is on host %s, where ServiceLB would forward that port to Traefik. %s", f.endpoint, owner.name, k3s.IngressAdvice)}
 	case owner != nil:
 		verdicts = f.judgeOwnAddress(owner, virtual != nil)
 	case virtual != nil:
@@ -144,7 +146,16 @@ func (f endpointFacts) hasListenPort() bool {
 	return strconv.Itoa(int(f.endpoint.Port)) == f.config.Effective("https-listen-port")
 }
 
+// hasIngressPort reports whether Traefik would get the endpoint's connections on a host of the cluster.
+func (f endpointFacts) hasIngressPort() bool {
+	return slices.Contains(f.config.IngressPorts(), strconv.Itoa(int(f.endpoint.Port)))
+}
+
 func (f endpointFacts) portMismatch() verdict {
+	if f.hasIngressPort() {
+		return refuse("", "the endpoint has the port %d, which ServiceLB forwards to Traefik. Use the port %s in the Cluster's spec.controlPlaneEndpoint",
+			f.endpoint.Port, f.config.Effective("https-listen-port"))
+	}
 	return refuse("", "the endpoint has the port %d, but K3s listens on %s. Use the same port in the Cluster's spec.controlPlaneEndpoint and in serverConfig.httpsListenPort",
 		f.endpoint.Port, f.config.Effective("https-listen-port"))
 }

@@ -81,7 +81,15 @@ func TestEndpointFacts_JudgeTheSpecAndTheNetworkTogether(t *testing.T) {
 		"an edited Cluster":   {edits: []string{`host: "${CONTROL_PLANE_ENDPOINT_IP}"`, "host: 192.0.2.20"}, want: "refusal: the Cluster's endpoint is 192.0.2.20, but"},
 		"a forwarded address": {edits: []string{`host: "${CONTROL_PLANE_ENDPOINT_IP}"`, "host: 203.0.113.1"}, want: "warning: the Cluster's endpoint is 203.0.113.1, but"},
 		"a name of kube-vip":  {edits: []string{`host: "${CONTROL_PLANE_ENDPOINT_IP}"`, "host: api.example"}, resolved: "192.0.2.10"},
-		"a new endpoint port": {edits: []string{"    port: 6443", "    port: 443"}, want: "refusal: the endpoint has the port 443, but K3s listens on 6443"},
+		"a new endpoint port": {edits: []string{"    port: 6443", "    port: 8443"}, want: "refusal: the endpoint has the port 8443, but K3s listens on 6443"},
+		"the port of Traefik": {edits: []string{"    port: 6443", "    port: 443"}, want: "refusal: the endpoint has the port 443, which ServiceLB forwards"},
+		"a load balancer on a host, at the port of Traefik": {
+			variables: balanced("192.0.2.11"), edits: []string{"    port: 6443", "    port: 443"}, want: "refusal: the endpoint 192.0.2.11:443 is on host pi1",
+		},
+		"that port without Traefik": {
+			variables: balanced("192.0.2.11"),
+			edits:     []string{"    port: 6443", "    port: 443", serverConfig, serverConfig + "      httpsListenPort: 443\n      disableComponents: [traefik]\n"},
+		},
 		"a new port of K3s": {
 			edits: []string{"    port: 6443", "    port: 443", serverConfig, serverConfig + "      httpsListenPort: 443\n"},
 			want:  "refusal: kube-vip expects the API on port 6443",
