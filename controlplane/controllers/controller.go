@@ -118,6 +118,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 			deleteEtcdMetrics(req.NamespacedName)
 		}
 	}}
+	start.WithoutCluster = func() (bool, error) { return r.deleteWithoutCluster(ctx, controlPlane) }
 	cluster, err := start.Read(ctx, req.NamespacedName, controlPlane)
 	if cluster == nil {
 		return ctrl.Result{}, err

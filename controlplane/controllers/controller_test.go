@@ -276,7 +276,7 @@ func TestReconcile_DeletionAlwaysFinishes(t *testing.T) {
 			if tc.change != nil {
 				tc.change(t, f)
 			}
-			require.NoError(t, env.Client.Delete(context.Background(), f.controlPlane))
+			f.deleteCluster(t)
 			f.run(t, 3)
 			assert.Empty(t, f.listMachines(t))
 			err := env.Client.Get(context.Background(), client.ObjectKeyFromObject(f.controlPlane), f.controlPlane)
@@ -303,7 +303,7 @@ func TestReconcile_DeletesServersAfterWorkers(t *testing.T) {
 	f.run(t, 2)
 	worker := envtest.Machine(f.cluster, "worker")
 	env.Create(t, worker)
-	require.NoError(t, env.Client.Delete(context.Background(), f.controlPlane))
+	f.deleteCluster(t)
 
 	f.run(t, 2)
 	condition := conditions.Get(f.controlPlane, controlplanev1.DeletingCondition)
@@ -317,7 +317,7 @@ func TestReconcile_DeletesServersAfterWorkers(t *testing.T) {
 	assert.Empty(t, f.listMachines(t))
 }
 
-func TestReconcile_RemovesHooksWhenTheControlPlaneIsDeleted(t *testing.T) {
+func TestReconcile_RemovesHooksWhenTheClusterIsDeleted(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.run(t, 2)
@@ -325,7 +325,7 @@ func TestReconcile_RemovesHooksWhenTheControlPlaneIsDeleted(t *testing.T) {
 	before := machine.DeepCopy()
 	machine.Finalizers = []string{"test/held"}
 	require.NoError(t, env.Client.Patch(context.Background(), &machine, client.MergeFrom(before)))
-	require.NoError(t, env.Client.Delete(context.Background(), f.controlPlane))
+	f.deleteCluster(t)
 	f.run(t, 2)
 	machines := f.listMachines(t)
 	require.Len(t, machines, 1)

@@ -4,11 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/collections"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	clog "sigs.k8s.io/cluster-api/util/log"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -16,83 +16,134 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/credentials"
+	"github.com/capk3s/capk3s/controlplane/internal/etcd"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
-	"github.com/capk3s/capk3s/pkg/refusal"
-	"github.com/capk3s/capk3s/pkg/token"
+	"github.com/capk3s/capk3s/pkg/initialization"
 )
 
-// reconcileDelete waits for the workers to be deleted, deletes the servers, and removes the finalizer. It never contacts the
-// workload cluster, so an unreachable cluster can be deleted too.
+// reconcileDelete deletes the servers of a deleted control plane if its Cluster is deleted too, and otherwise keeps them for a
+// successor. It never contacts the workload cluster, so an unreachable cluster can be deleted too.
 func (r *Reconciler) reconcileDelete(ctx context.Context, s *scope) (ctrl.Result, error) {
-	if !conditions.IsTrue(s.ControlPlane, controlplanev1.DeletingCondition) {
-		if err := r.warnOfTokenDeletion(ctx, s); err != nil {
-			return ctrl.Result{}, err
-		}
+	// The current Cluster and its workers have nothing to do with a control plane that a previous Cluster left behind.
+	leftOver := !s.Referenced() && clustersecret.OwnedByPreviousCluster(s.ControlPlane, s.Cluster)
+	switch {
+	case leftOver:
+		return ctrl.Result{}, r.deleteServers(ctx, s, func(context.Context, *scope) error { return nil })
+	case s.Cluster.DeletionTimestamp.IsZero():
+		// A control plane that the Cluster no longer references gets no watch event for the Cluster or the workers, so it polls.
+		return ctrl.Result{RequeueAfter: slowPoll}, r.awaitSuccessor(ctx, s)
 	}
-	replaced := refusal.In(clustersecret.CheckControlPlaneRef(s.Cluster, s.ControlPlane)) != nil
-	if !replaced || s.workersDependOnControlPlane() {
-		workers, err := s.Workers(ctx, r.Client)
-		if err != nil {
-			return ctrl.Result{}, err
-		}
-		if len(workers) > 0 {
-			message := "Waiting for workers to be deleted: " + clog.StringListToString(workers)
-			if replaced {
-				message += ". The Cluster references a different control plane, but its workers still need this KThreesControlPlane. " +
-					"Do not remove the finalizer from this KThreesControlPlane: that would delete the servers, the token and the CAs"
-			}
-			reportDeleting(s, controlplanev1.WaitingForWorkersDeletionReason, message)
-			// Poll until the workers are gone. The deletion of a worker triggers a reconcile only for the control plane that the
-			// Cluster references, which may no longer be this KThreesControlPlane.
-			return ctrl.Result{RequeueAfter: slowPoll}, r.writer(s).Sync(ctx)
-		}
+	workers, err := s.Workers(ctx, r.Client)
+	if err != nil {
+		return ctrl.Result{}, err
 	}
-	remaining := s.Machines
+	superseded := !s.Referenced() && len(s.Machines) == 0
+	if superseded || len(workers) == 0 {
+		return ctrl.Result{RequeueAfter: slowPoll}, r.deleteServers(ctx, s, r.leaveKeys)
+	}
+	reportDeleting(s, controlplanev1.WaitingForWorkersDeletionReason, "Waiting for workers to be deleted: "+clog.StringListToString(workers))
+	if s.Referenced() {
+		err = r.writer(s).Sync(ctx)
+	}
+	return ctrl.Result{RequeueAfter: slowPoll}, err
+}
+
+// awaitSuccessor keeps the servers and the keys until a different control plane has adopted the servers. The finalizer stays until
+// then, because Cluster API would not delete the servers with the Cluster. The Machines keep their hooks: like an operator that is
+// down, the control plane starts and continues no operation.
+func (r *Reconciler) awaitSuccessor(ctx context.Context, s *scope) error {
+	keeper := r.keeper(s)
+	if err := errors.Join(keeper.KeepWithCluster(ctx, credentials.SecretNames(s.Cluster.Name)...), r.writer(s).KeepWithCluster(ctx)); err != nil {
+		return err
+	}
+	remaining, err := r.remainingServers(ctx, s)
+	if err != nil {
+		return err
+	}
 	if len(remaining) == 0 {
-		// The cache may be stale, so the absence of Machines is confirmed by the API server.
-		var err error
-		if remaining, _, err = s.List(ctx, r.APIReader); err != nil {
-			return ctrl.Result{}, err
+		finishDeletion(s)
+		return nil
+	}
+	message := successorMessage(s, remaining)
+	if conditions.GetMessage(s.ControlPlane, controlplanev1.DeletingCondition) != message {
+		r.event(s, corev1.EventTypeWarning, controlplanev1.WaitingForSuccessorReason, "Delete", "%s", message)
+	}
+	reportDeleting(s, controlplanev1.WaitingForSuccessorReason, message)
+	return nil
+}
+
+func successorMessage(s *scope, servers collections.Machines) string {
+	ref := s.Cluster.Spec.ControlPlaneRef
+	successor, action := "a new control plane", "Create a KThreesControlPlane and reference it in the Cluster's spec.controlPlaneRef, or delete the Cluster"
+	if !s.Referenced() {
+		successor, action = ref.Kind+" "+ref.Name, "Create that control plane, or read its Available condition"
+	}
+	message := fmt.Sprintf("Waiting for %s to adopt %s. Servers and keys are deleted only with Cluster %s", successor, text.Machines(servers), s.Cluster.Name)
+	if held := servers.Filter(collections.HasDeletionTimestamp, etcd.HasHook); len(held) > 0 {
+		message += fmt.Sprintf(". The deletion of %s waits too", text.Machines(held))
+	}
+	return message + ". " + action + ". See https://github.com/capk3s/capk3s/blob/main/docs/deletion.md#delete-or-rename-a-control-plane"
+}
+
+// deleteServers deletes the servers. When they are gone, it calls last and removes the finalizer.
+func (r *Reconciler) deleteServers(ctx context.Context, s *scope, last func(context.Context, *scope) error) error {
+	remaining, err := r.remainingServers(ctx, s)
+	if err != nil {
+		return err
+	}
+	if len(remaining) == 0 {
+		if err := last(ctx, s); err != nil {
+			return err
 		}
+		finishDeletion(s)
+		return nil
 	}
-	if len(remaining) > 0 {
-		reportDeleting(s, controlplanev1.WaitingForMachinesDeletionReason, "Waiting for servers to be deleted: "+clog.StringListToString(machines.Names(remaining)))
-		return ctrl.Result{}, r.deleteMachines(ctx, s)
+	reportDeleting(s, controlplanev1.WaitingForMachinesDeletionReason, "Waiting for servers to be deleted: "+clog.StringListToString(machines.Names(remaining)))
+	return r.deleteMachines(ctx, s)
+}
+
+// leaveKeys completes the recovery Secret, unless no server ever had the keys.
+func (r *Reconciler) leaveKeys(ctx context.Context, s *scope) error {
+	if err := r.loadRecords(ctx, s); err != nil || s.state().Phase == initialization.NotStarted {
+		return err
 	}
+	return r.recovery(s).Leave(ctx)
+}
+
+// remainingServers returns the control plane's Machines. The cache may be stale, so the API server confirms their absence.
+func (r *Reconciler) remainingServers(ctx context.Context, s *scope) (collections.Machines, error) {
+	if len(s.Machines) > 0 {
+		return s.Machines, nil
+	}
+	remaining, _, err := s.List(ctx, r.APIReader)
+	return remaining, err
+}
+
+func finishDeletion(s *scope) {
 	reportDeleting(s, controlplanev1.DeletionCompletedReason, "")
 	controllerutil.RemoveFinalizer(s.ControlPlane, controlplanev1.Finalizer)
-	return ctrl.Result{}, nil
 }
 
-// workersDependOnControlPlane reports whether the Cluster's workers need this control plane's servers, token or CAs. They do not
-// if the Cluster was recreated, if this control plane was never initialized, or if a different control plane owns all servers.
-func (s *scope) workersDependOnControlPlane() bool {
-	sameCluster := slices.ContainsFunc(s.ControlPlane.OwnerReferences, func(owner metav1.OwnerReference) bool { return owner.UID == s.Cluster.UID })
-	wasInitialized := s.record.Served || s.initializedInStatus()
-	notSuperseded := len(s.Machines) > 0 || len(s.Foreign) == 0
-	return sameCluster && wasInitialized && notSuperseded
-}
-
-// warnOfTokenDeletion records a warning event if deleting the token Secret would make S3 snapshots or an external datastore
-// unusable. K3s needs the token to decrypt them.
-func (r *Reconciler) warnOfTokenDeletion(ctx context.Context, s *scope) error {
-	data := "The data in the external datastore"
-	if s.embeddedEtcd() {
-		if data = "The snapshots in the bucket"; !s.catalog().HasBucket() {
-			return nil
-		}
+// deleteWithoutCluster removes the finalizer of a control plane that has outlived its Cluster, unless a server is left. Cluster API
+// does not wait for a control plane that the Cluster no longer references.
+func (r *Reconciler) deleteWithoutCluster(ctx context.Context, controlPlane *controlplanev1.KThreesControlPlane) (finished bool, _ error) {
+	name := controlPlane.Labels[clusterv1.ClusterNameLabel]
+	if name == "" {
+		return false, nil
 	}
-	secret := &corev1.Secret{}
-	key := client.ObjectKey{Namespace: s.Cluster.Namespace, Name: token.SecretName(s.Cluster.Name)}
-	if err := r.Client.Get(ctx, key, secret); client.IgnoreNotFound(err) != nil {
-		return fmt.Errorf("reading Secret %s: %w", key.Name, err)
+	group := machines.Group{ControlPlane: controlPlane, Cluster: &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: controlPlane.Namespace, Name: name}}}
+	if own, _, err := group.List(ctx, r.APIReader); err != nil || len(own) > 0 {
+		return false, err
 	}
-	if metav1.IsControlledBy(secret, s.ControlPlane) {
-		r.event(s, corev1.EventTypeWarning, "DeletingToken", "Delete", "%s cannot be used without Secret %s and the CA Secrets, which are deleted "+
-			"with this control plane. To keep them, back up the Secrets with the label %s=%s now", data, key.Name, clusterv1.ClusterNameLabel, s.Cluster.Name)
+	before := controlPlane.DeepCopy()
+	controllerutil.RemoveFinalizer(controlPlane, controlplanev1.Finalizer)
+	if err := r.Client.Patch(ctx, controlPlane, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); client.IgnoreNotFound(err) != nil {
+		return false, fmt.Errorf("removing the finalizer of KThreesControlPlane %s: %w", controlPlane.Name, err)
 	}
-	return nil
+	return true, nil
 }
 
 // deleteMachines deletes all servers at once, without removing their etcd members.

@@ -42,7 +42,7 @@
 //	conditions.go      computes the conditions
 //	etcd_status.go     reports the health of etcd
 //	etcd_metrics.go    exports the size and the alarms of etcd
-//	delete.go          deletes a control plane
+//	delete.go          hands over the servers of a deleted control plane, or deletes them with the Cluster
 //
 //	hosted.go          exports the separate controller for hosted control planes
 //	worker_token.go    exports the separate controller for the join tokens of workers

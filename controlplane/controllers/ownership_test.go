@@ -138,7 +138,7 @@ func TestReconcile_ReplacesStaleMachineOwnerReference(t *testing.T) {
 	machines := f.listMachines(t)
 	require.Len(t, machines, 1)
 	assert.True(t, metav1.IsControlledBy(&machines[0], f.controlPlane))
-	assert.Len(t, machines[0].OwnerReferences, 2)
+	assert.Len(t, machines[0].OwnerReferences, 3)
 	assert.Contains(t, machines[0].OwnerReferences, human)
 }
 

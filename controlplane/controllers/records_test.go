@@ -171,7 +171,9 @@ func TestReconcile_IgnoresRecordsOfADeletedClusterOfTheSameName(t *testing.T) {
 	f := newFixture(t)
 	deleted := f.controlPlane.DeepCopy()
 	deleted.UID = "deleted"
-	keeper := clustersecret.Keeper{Client: env.Client, Cluster: f.cluster, ControlPlane: deleted}
+	deletedCluster := f.cluster.DeepCopy()
+	deletedCluster.UID = "deleted-cluster"
+	keeper := clustersecret.Keeper{Client: env.Client, Cluster: deletedCluster, ControlPlane: deleted}
 	leftover, _, err := keeper.Create(t.Context(), clustersecret.RecordsSecretName(f.cluster.Name),
 		map[string][]byte{"revision": []byte("7"), "initialization": []byte(completedRestore)})
 	require.NoError(t, err)

@@ -58,7 +58,7 @@ func TestManager_FinishesDeletionAfterTheLastMachinePool(t *testing.T) {
 		},
 	}
 	env.Create(t, pool)
-	require.NoError(t, env.Client.Delete(ctx, f.controlPlane))
+	f.deleteCluster(t)
 	f.startManager(t)
 	require.Eventually(t, func() bool {
 		env.Refresh(t, f.controlPlane)

@@ -34,7 +34,7 @@ func TestReconcile_GeneratesTheCAsOfANewCluster(t *testing.T) {
 	for _, purpose := range allPurposes {
 		secret := secrets[purpose.SecretName("c")]
 		require.Equal(t, clusterv1.ClusterSecretType, secret.Type)
-		require.Equal(t, []metav1.OwnerReference{clustersecret.Reference(f.ControlPlane)}, secret.OwnerReferences)
+		require.ElementsMatch(t, []metav1.OwnerReference{clustersecret.Reference(f.ControlPlane), clustersecret.ClusterReference(f.Cluster)}, secret.OwnerReferences)
 		require.Equal(t, map[string]string{
 			"cluster.x-k8s.io/cluster-name": "c", "clusterctl.cluster.x-k8s.io/move": "", controlplanev1.ManagedLabel: "",
 		}, secret.Labels)
@@ -267,7 +267,7 @@ func TestReconcile_TakesOverFromAKThreesConfigAndAStaleOwner(t *testing.T) {
 	_, err := f.reconcile()
 	require.NoError(t, err)
 	for _, name := range []string{"c-ca", "c-cca"} {
-		require.Equal(t, []metav1.OwnerReference{clustersecret.Reference(f.ControlPlane)}, f.read(t, name).OwnerReferences)
+		require.ElementsMatch(t, []metav1.OwnerReference{clustersecret.Reference(f.ControlPlane), clustersecret.ClusterReference(f.Cluster)}, f.read(t, name).OwnerReferences)
 	}
 	require.Len(t, f.cached.Writes(), 2)
 }

@@ -169,15 +169,9 @@ func (k *Keeper) Create(ctx context.Context, name string, data map[string][]byte
 // Check returns a [*refusal.Error] with reason ForeignSecret if a Secret belongs to a different cluster, including a deleted
 // cluster with the same name.
 func (k *Keeper) Check(secret *corev1.Secret) error {
-	// Detect a Secret that is left over from a deleted cluster by its controller's kind and UID. The controller's name is not
-	// compared, because with a ClusterClass a recreated cluster gets a different control plane name.
-	owner, controller := k.EffectiveOwner(), metav1.GetControllerOf(secret)
-	ofK3sControlPlane := controller != nil && isK3sControlPlane(*controller)
-	ofOwnersKind := controller != nil && groupKind(*controller) == owner.Kind.GroupKind()
-	ofControlPlane := ofK3sControlPlane || ofOwnersKind
-	if !k.Initialized && IsMarked(secret) && ofControlPlane && controller.UID != owner.Object.GetUID() {
+	if !k.Initialized && IsMarked(secret) && k.isLeftOver(secret) {
 		message := fmt.Sprintf("Waiting for the garbage collector to delete Secret %s, which belonged to a deleted cluster with the same name", secret.Name)
-		if !owner.Matches(*controller) {
+		if controller := metav1.GetControllerOf(secret); controller != nil && !k.EffectiveOwner().Matches(*controller) {
 			message = fmt.Sprintf("Secret %s belongs to %s %s, which is not the control plane of this Cluster. "+
 				"Either reference the Secret's owner in the Cluster's spec.controlPlaneRef, or give this Cluster a different name. "+
 				"If you delete the owner instead, back up its Secrets first, because they will be deleted with it", secret.Name, controller.Kind, controller.Name)
@@ -191,6 +185,19 @@ func (k *Keeper) Check(secret *corev1.Secret) error {
 				"Otherwise give this Cluster a different name", secret.Name, other, clusterv1.ClusterNameLabel)
 	}
 	return nil
+}
+
+// isLeftOver reports whether a Secret's owners show that it belongs to a deleted cluster with the same name. A Secret that the
+// Cluster owns is not left over, even if a previous control plane still controls it.
+func (k *Keeper) isLeftOver(secret *corev1.Secret) bool {
+	owner, controller := k.EffectiveOwner(), metav1.GetControllerOf(secret)
+	if metav1.IsControlledBy(secret, owner.Object) || OwnedByCluster(secret, k.Cluster) {
+		return false
+	}
+	// The controller's name is not compared, because with a ClusterClass a recreated cluster gets a different control plane name.
+	ofK3sControlPlane := controller != nil && isK3sControlPlane(*controller)
+	ofOwnersKind := controller != nil && groupKind(*controller) == owner.Kind.GroupKind()
+	return ofK3sControlPlane || ofOwnersKind || OwnedByPreviousCluster(secret, k.Cluster)
 }
 
 // EnsureMetadata patches a Secret's labels, annotations and owner references if they differ from the desired values, and returns
@@ -270,7 +277,7 @@ func (k *Keeper) setMetadata(secret *corev1.Secret, mark bool) referencePlan {
 		return referencePlan{}
 	}
 	owners := planReferences(secret.OwnerReferences, k.EffectiveOwner().Reference())
-	secret.OwnerReferences = owners.wanted
+	secret.OwnerReferences = WithCluster(owners.wanted, k.Cluster)
 	return owners
 }
 
@@ -284,9 +291,9 @@ func (k *Keeper) setAnnotations(secret *corev1.Secret) {
 	}
 }
 
-// Owned reports whether a Secret should have an owner reference to the control plane. That is true if the Secret has the type
-// cluster.x-k8s.io/secret or [controlplanev1.ManagedLabel]. Any other Secret belongs to the user and is not deleted with the
-// cluster.
+// Owned reports whether a Secret should have owner references to the control plane and the Cluster. That is true if the Secret has
+// the type cluster.x-k8s.io/secret or [controlplanev1.ManagedLabel]. Any other Secret belongs to the user and is not deleted with
+// the cluster.
 func Owned(secret *corev1.Secret) bool {
 	return secret.Type == clusterv1.ClusterSecretType || IsMarked(secret)
 }

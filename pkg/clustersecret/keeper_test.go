@@ -72,7 +72,7 @@ func TestEnsureMetadata_PatchesOnlyOnce(t *testing.T) {
 	kept, err := f.EnsureMetadata(context.Background(), secret)
 	require.NoError(t, err)
 	require.Len(t, f.requests.Writes(), 1)
-	require.Equal(t, []metav1.OwnerReference{clustersecret.Reference(f.ControlPlane)}, kept.OwnerReferences)
+	require.ElementsMatch(t, []metav1.OwnerReference{clustersecret.Reference(f.ControlPlane), clustersecret.ClusterReference(f.Cluster)}, kept.OwnerReferences)
 	require.Equal(t, map[string]string{
 		"team": "a", "cluster.x-k8s.io/cluster-name": "c", "clusterctl.cluster.x-k8s.io/move": "",
 	}, f.read(t).Labels)
@@ -172,7 +172,7 @@ func TestEnsureMetadata_RetriesAfterAConflict(t *testing.T) {
 
 	_, err := f.EnsureMetadata(context.Background(), secret)
 	require.NoError(t, err)
-	require.Equal(t, []metav1.OwnerReference{human, clustersecret.Reference(f.ControlPlane)}, f.read(t).OwnerReferences)
+	require.ElementsMatch(t, []metav1.OwnerReference{human, clustersecret.Reference(f.ControlPlane), clustersecret.ClusterReference(f.Cluster)}, f.read(t).OwnerReferences)
 }
 
 func TestEnsureMetadata_ChangesNothingFromAStaleCache(t *testing.T) {

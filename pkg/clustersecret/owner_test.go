@@ -82,8 +82,9 @@ func (f *secondKindFixture) reconcileAll(t *testing.T) map[string]map[string][]b
 
 	data := map[string]map[string][]byte{}
 	for _, secret := range f.secrets(t) {
-		require.Len(t, secret.OwnerReferences, 1, secret.Name)
-		require.Equal(t, secondKind, secret.OwnerReferences[0].Kind, secret.Name)
+		require.Len(t, secret.OwnerReferences, 2, secret.Name)
+		require.True(t, clustersecret.OwnedByCluster(&secret, f.Cluster), secret.Name)
+		require.Equal(t, secondKind, metav1.GetControllerOf(&secret).Kind, secret.Name)
 		require.True(t, metav1.IsControlledBy(&secret, f.Owner.Object), secret.Name)
 		data[secret.Name] = secret.Data
 	}

@@ -52,7 +52,7 @@ func TestKeeper_ReturnsNilForAMissingSecretAndCreatesItOnce(t *testing.T) {
 	secret, err := k.GetLive(t.Context(), "s")
 	require.NoError(t, err, "GetLive does not use the cache")
 	assert.True(t, IsMarked(secret) && Owned(secret) && HasController(secret, k.ControlPlane))
-	assert.Equal(t, []metav1.OwnerReference{Reference(k.ControlPlane)}, secret.OwnerReferences)
+	assert.Equal(t, Reference(k.ControlPlane), *metav1.GetControllerOf(secret))
 	assert.True(t, RefersTo(secret.OwnerReferences[0], k.ControlPlane.Name))
 	_, err = k.Get(t.Context(), "s")
 	assert.ErrorIs(t, err, assert.AnError, "only NotFound means absent")

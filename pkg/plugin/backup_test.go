@@ -61,6 +61,7 @@ func newBackupFixture(t *testing.T) *backupFixture {
 	b := f.withBackupKey(t)
 	b.foreign = []client.Object{
 		other, envtest.Secret(other, "other-token", map[string]string{"value": "other"}),
+		envtest.Secret(f.cluster, "c-recovery-0123456789", nil, func(s *corev1.Secret) { s.Labels[controlplanev1.RecoveryLabel] = "" }),
 		&corev1.Secret{ObjectMeta: named("unused")}, &bootstrapv1.KThreesConfigTemplate{ObjectMeta: named("unused")},
 	}
 	env.Create(t, append(used, b.foreign...)...)

@@ -77,7 +77,7 @@ func TestReconcile_KeepsTheOwnerReferences(t *testing.T) {
 			require.NoError(t, err)
 			require.True(t, got.Server == oldToken)
 			secret := f.read(t)
-			require.Equal(t, tc.after(ours), secret.OwnerReferences)
+			require.Equal(t, append(tc.after(ours), clustersecret.ClusterReference(f.Cluster)), secret.OwnerReferences)
 			require.Equal(t, map[string][]byte{"value": []byte(oldToken)}, secret.Data)
 			require.LessOrEqual(t, len(f.cached.Writes()), 1)
 			if tc.event != "" {

@@ -32,7 +32,7 @@ func TestReconcile_GeneratesATokenForANewCluster(t *testing.T) {
 	secret := f.read(t)
 	require.Equal(t, map[string][]byte{"value": []byte(made.Server), "agent-token": []byte(made.Agent)}, secret.Data)
 	require.Equal(t, clusterv1.ClusterSecretType, secret.Type)
-	require.Equal(t, []metav1.OwnerReference{clustersecret.Reference(f.ControlPlane)}, secret.OwnerReferences)
+	require.ElementsMatch(t, []metav1.OwnerReference{clustersecret.Reference(f.ControlPlane), clustersecret.ClusterReference(f.Cluster)}, secret.OwnerReferences)
 	require.Equal(t, map[string]string{
 		"cluster.x-k8s.io/cluster-name": "c", "clusterctl.cluster.x-k8s.io/move": "", controlplanev1.ManagedLabel: "",
 	}, secret.Labels)
@@ -125,7 +125,7 @@ func TestReconcile_RestoresTheTokenFromBootstrapData(t *testing.T) {
 	require.True(t, token.Token{Server: oldToken, Agent: agentToken} == *got)
 	secret := f.read(t)
 	require.Equal(t, map[string][]byte{"value": []byte(oldToken), "agent-token": []byte(agentToken)}, secret.Data)
-	require.Equal(t, []metav1.OwnerReference{clustersecret.Reference(f.ControlPlane)}, secret.OwnerReferences)
+	require.ElementsMatch(t, []metav1.OwnerReference{clustersecret.Reference(f.ControlPlane), clustersecret.ClusterReference(f.Cluster)}, secret.OwnerReferences)
 	require.Contains(t, secret.Labels, controlplanev1.ManagedLabel)
 	require.Equal(t, []string{"server:" + newToken, "server:" + oldToken, "node:" + agentToken}, f.asked)
 	require.Zero(t, f.recovered)
@@ -296,7 +296,7 @@ func TestReconcile_RecoversFromAFailedPatch(t *testing.T) {
 	f.Client = working
 	_, err = f.reconcile()
 	require.NoError(t, err)
-	require.Equal(t, []metav1.OwnerReference{clustersecret.Reference(f.ControlPlane)}, f.read(t).OwnerReferences)
+	require.ElementsMatch(t, []metav1.OwnerReference{clustersecret.Reference(f.ControlPlane), clustersecret.ClusterReference(f.Cluster)}, f.read(t).OwnerReferences)
 }
 
 func TestReconcile_UsesTheDataOfAConcurrentWriter(t *testing.T) {

@@ -33,12 +33,14 @@ func wantOwners(topology bool) assertions {
 		machine      = controller(core, "Machine")
 		part         = cluster
 	)
+	// Servers and keys outlive their control plane.
+	kept := owners(controlPlane[0], cluster[0])
 	if topology {
 		part = controller(core, "Cluster")
 	}
 	want := maps.Clone(framework.CoreOwnerReferenceAssertion)
 	maps.Copy(want, assertions{
-		"Machine":                     oneOf(controlPlane, controller(core, "MachineSet")),
+		"Machine":                     oneOf(kept, controller(core, "MachineSet")),
 		"KThreesControlPlane":         oneOf(part),
 		"KThreesControlPlaneTemplate": oneOf(class),
 		"KThreesConfig":               oneOf(machine),
@@ -48,7 +50,7 @@ func wantOwners(topology bool) assertions {
 		"SandboxMachine":              oneOf(machine),
 		"SandboxMachineTemplate":      oneOf(cluster, class),
 		// Token, CAs and kubeconfig; bootstrap data.
-		"Secret": oneOf(controlPlane, config),
+		"Secret": oneOf(kept, config),
 	})
 	return want
 }

@@ -11,6 +11,7 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -93,6 +94,6 @@ func (d *demo) checkToken(ctx context.Context) error {
 	if d.digest != short {
 		return errors.New("the token has changed")
 	}
-	d.detail("Join token %s: its Secret is controlled only by %s %s, SHA-256 prefix %s", state, controllers[0], secret.OwnerReferences[0].Name, short)
+	d.detail("Join token %s: its Secret is controlled only by %s %s, SHA-256 prefix %s", state, controllers[0], metav1.GetControllerOf(secret).Name, short)
 	return nil
 }

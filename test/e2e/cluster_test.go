@@ -398,9 +398,9 @@ func (c *cluster) requireSecretsKept(token []byte) {
 	secret := c.tokenSecret()
 	// The values stay out of the log.
 	require.True(c.t, string(token) == string(secret.Data["value"]), "the token is the same bytes")
-	require.Len(c.t, secret.OwnerReferences, 1)
+	require.Len(c.t, secret.OwnerReferences, 2, "the control plane and the Cluster")
 	require.True(c.t, metav1.IsControlledBy(secret, c.controlPlane()))
-	require.Equal(c.t, "KThreesControlPlane", secret.OwnerReferences[0].Kind)
+	require.Equal(c.t, "KThreesControlPlane", metav1.GetControllerOf(secret).Kind)
 }
 
 // dump logs the objects of the cluster for whoever reads a failure, and the consoles of the machines that have no Node.

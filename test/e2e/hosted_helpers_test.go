@@ -253,7 +253,7 @@ func (h *hostedCluster) awaitKeys(keys map[string]map[string][]byte) {
 				return err
 			}
 			require.Truef(h.t, maps.EqualFunc(data, secret.Data, bytes.Equal), "Secret %s has the same bytes", name)
-			if len(secret.OwnerReferences) != 1 || !metav1.IsControlledBy(secret, h.controlPlane()) {
+			if len(secret.OwnerReferences) != 2 || !metav1.IsControlledBy(secret, h.controlPlane()) {
 				return fmt.Errorf("owners of Secret %s: %v", name, secret.OwnerReferences)
 			}
 		}

@@ -24,6 +24,7 @@ func TestReal(t *testing.T) {
 	t.Run("rotations", s.testRotations)
 	t.Run("failures", s.testServerFailures)
 	t.Run("held", s.testRestoreOverHeldServer)
+	t.Run("deletion", s.testDeletion)
 	t.Run("in-place", s.testOneServerInPlace)
 	t.Run("own-host", s.testOwnHost)
 	t.Run("settings", s.testSettings)

@@ -166,7 +166,7 @@ func (c *cluster) checkSecrets(ctx context.Context, kept map[string]map[string][
 		}
 		// Another value is never put right by waiting. The values stay out of the log.
 		require.Truef(c.t, maps.EqualFunc(data, secret.Data, bytes.Equal), "Secret %s is the same bytes", name)
-		if len(secret.OwnerReferences) != 1 || !metav1.IsControlledBy(secret, owner) {
+		if len(secret.OwnerReferences) != 2 || !metav1.IsControlledBy(secret, owner) {
 			return fmt.Errorf("owners of Secret %s: %v", name, secret.OwnerReferences)
 		}
 	}

@@ -260,7 +260,7 @@ func (s *fixture) requireSecretsKept() {
 		if !s.isKept(secret.Name) && secret.Name != s.name+"-kubeconfig" {
 			continue
 		}
-		require.Lenf(s, secret.OwnerReferences, 1, "owners of Secret %s", secret.Name)
+		require.Lenf(s, secret.OwnerReferences, 2, "owners of Secret %s, which are the control plane and the Cluster", secret.Name)
 		require.Truef(s, metav1.IsControlledBy(&secret, cp), "Secret %s is controlled by the control plane", secret.Name)
 	}
 	require.True(s, string(s.secrets[s.name+"-token"]["value"]) == s.servers.currentToken(), "the servers use another token")

@@ -45,18 +45,19 @@ func TestHosted_DeletingOnlyTheControlPlaneKeepsTheDataAndItsKeys(t *testing.T) 
 			cp, data := h.controlPlane(), h.store()
 			h.ownLikeV061(cp)
 			h.step()
+			keys := h.readSecrets()
 
 			require.NoError(t, h.env.Client.Delete(background, cp, client.PropagationPolicy(propagation)))
 			if propagation == metav1.DeletePropagationForeground {
 				// The garbage collector acts while the operator is down.
-				h.await("the garbage collector", func() {}, func() error { return errorUnlessGone(&corev1.Secret{ObjectMeta: h.metaOf(h.name + "-token")}) })
+				h.awaitNoControllers()
 			}
-			h.awaitRemaining(h.stepConfined, "PersistentVolumeClaim "+hostedClaim, builder.GenericInfrastructureClusterKind+" "+h.name,
-				"Secret "+h.name+"-hosted-config", "Secret "+h.name+"-hosted-seed", "Cluster "+h.name)
+			h.await("the deletion of the control plane", h.stepConfined, func() error { return errorUnlessGone(cp.DeepCopy()) })
+			h.awaitNoControllers()
+			require.True(t, assert.ObjectsAreEqual(keys, h.readSecrets()), "the token and the CAs, including the root CA")
 
-			// Each step checks that the keys come back with the same bytes.
 			h.env.Create(t, &controlplanev1.KThreesHostedControlPlane{ObjectMeta: h.metaOf(hostedName), Spec: cp.Spec})
-			h.settle("the servers with the keys from the copies")
+			h.settle("the servers with the same keys")
 			assert.Same(t, data, h.store())
 
 			require.NoError(t, h.env.Client.Delete(background, h.cluster(), client.PropagationPolicy(propagation)))
@@ -97,4 +98,21 @@ func TestHostedRestore_KeysWithoutTheRecordStartNoEmptyCluster(t *testing.T) {
 	h.requireDataLost()
 	require.Empty(t, list(h.fixture, &corev1.PersistentVolumeClaimList{}).Items)
 	h.initializeAgain()
+}
+
+func TestHosted_RecoverySecretReopensTheDatastoreOfADeletedCluster(t *testing.T) {
+	t.Parallel()
+	h := runningHostedCluster(t, withDatabase(1))
+	kept, data := h.awaitRecoverySecret(h.step), h.store()
+	manifest := mapped(onlyKinds(h.backup(), "Cluster", builder.GenericInfrastructureClusterKind, controlplanev1.KThreesHostedControlPlaneKind), velero)
+	require.NoError(t, h.env.Client.Delete(background, h.cluster()))
+	h.awaitRemaining(h.step, "Secret "+kept.Name)
+
+	h.recreateSecrets(kept)
+	for _, object := range manifest {
+		object.SetAnnotations(nil)
+		h.restoreOne(object)
+	}
+	h.settle("the servers with the kept keys")
+	assert.Same(t, data, h.store())
 }

@@ -46,8 +46,12 @@ func TestHosted_SurvivesAFaultAtEveryWrite(t *testing.T) {
 		h.settle("the initialization")
 		require.Len(t, h.node.datastores, 1)
 		h.rotateCAs()
+		var kept []string
+		if h.controlPlane().Spec.ServerConfig.HasDatastore() {
+			kept = []string{"Secret " + h.awaitRecoverySecret(h.step).Name}
+		}
 		h.delete(h.cluster())
-		h.awaitRemaining(h.step)
+		h.awaitRemaining(h.step, kept...)
 		return h.processes
 	})
 }

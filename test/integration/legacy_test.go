@@ -212,7 +212,7 @@ func (s *fixture) requireOwned(secrets map[string]map[string][]byte, others []me
 		secret := &corev1.Secret{}
 		require.NoError(s, s.env.Client.Get(background, client.ObjectKey{Namespace: s.name, Name: name}, secret))
 		require.True(s, metav1.IsControlledBy(secret, cp))
-		require.Lenf(s, secret.OwnerReferences, 1+len(others), "owners of Secret %s", name)
+		require.Lenf(s, secret.OwnerReferences, 2+len(others), "owners of Secret %s", name)
 		for _, other := range others {
 			require.Contains(s, secret.OwnerReferences, other)
 		}

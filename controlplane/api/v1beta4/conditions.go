@@ -270,6 +270,8 @@ const (
 	// LocalVolumesUnknownReason means that the deletion of a Machine waits, because its local volumes cannot be listed.
 	LocalVolumesUnknownReason = "LocalVolumesUnknown"
 
+	// WaitingForSuccessorReason means that a deleted control plane keeps its servers, because the Cluster is not being deleted.
+	WaitingForSuccessorReason = "WaitingForSuccessor"
 	// WaitingForWorkersDeletionReason means that control plane deletion is waiting for the worker Machines to be deleted.
 	WaitingForWorkersDeletionReason = "WaitingForWorkersDeletion"
 	// WaitingForMachinesDeletionReason means that control plane deletion is waiting for the control plane Machines to be deleted.

@@ -11,6 +11,10 @@ const (
 	// but never changes its data.
 	ManagedLabel = "controlplane.cluster.x-k8s.io/k3s-managed"
 
+	// RecoveryLabel marks the Secret that keeps the keys of a cluster's snapshots in a bucket or its external datastore. That Secret
+	// has no owner, and stays when the Cluster is deleted.
+	RecoveryLabel = "controlplane.cluster.x-k8s.io/k3s-recovery"
+
 	// HostedLabel marks the Pods, Services, claim and other objects of a KThreesHostedControlPlane. Its value is the control
 	// plane's name. The operator never uses or changes such an object unless it has this label and the cluster name label.
 	HostedLabel = "controlplane.cluster.x-k8s.io/k3s-hosted"

@@ -11,6 +11,7 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/pkg/certs"
+	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/initialization"
 )
 
@@ -30,7 +31,7 @@ func TestReconcile_CreatesSecretsControlledByAnOwnerOfAnyKind(t *testing.T) {
 	var names []string
 	for _, secret := range secrets.Items {
 		names = append(names, secret.Name)
-		assert.Equal(t, []metav1.OwnerReference{*metav1.NewControllerRef(f.Owner.Object, ownerKind)}, secret.OwnerReferences, secret.Name)
+		assert.Equal(t, []metav1.OwnerReference{*metav1.NewControllerRef(f.Owner.Object, ownerKind), clustersecret.ClusterReference(f.Cluster)}, secret.OwnerReferences, secret.Name)
 	}
 	want := []string{"c1-token", "c1-kubeconfig"}
 	for _, purpose := range []certs.Purpose{certs.Root, certs.ServerCA, certs.ClientCA, certs.EtcdCA, certs.EtcdPeerCA, certs.ServiceAccount} {

@@ -13,6 +13,7 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/internal/backoff"
 	"github.com/capk3s/capk3s/internal/hosted/hostedserver"
+	"github.com/capk3s/capk3s/internal/spec/encryption"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/initialization"
@@ -85,7 +86,13 @@ func (r *Reconciler) reconcileCredentials(ctx context.Context, s *scope, stored 
 	if retry := s.memory.Retries.Get(lifecycle.UploadOperation); s.now.Before(retry.Next) {
 		s.uploadFailure = uploadFailure(retry.Cause)
 	}
-	return err
+	return errors.Join(err, r.recovery(s).Update(ctx, &s.credentials))
+}
+
+func (r *Reconciler) recovery(s *scope) *credentials.Recovery {
+	return &credentials.Recovery{
+		Keeper: r.keeper(s), Record: s.record, External: !s.usesSQLite(), Version: s.spec().Version, Encrypted: encryption.Enabled(s.k3sSpec()),
+	}
 }
 
 func (s *scope) supervisor() (*k3s.Supervisor, error) {

@@ -5,21 +5,22 @@ import (
 	"errors"
 	"slices"
 
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util/conditions"
 	clog "sigs.k8s.io/cluster-api/util/log"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/credentials"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/pkg/clustersecret"
+	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// reconcileDelete waits for the workers to be deleted, deletes the servers, and removes the finalizer. It deletes the claim and the
-// copies of the keys only together with the Cluster, and never touches an external datastore.
+// reconcileDelete waits for the workers to be deleted, deletes the servers, and removes the finalizer. It deletes the claim, the keys
+// and their copies only together with the Cluster, and never touches an external datastore.
 func (r *Reconciler) reconcileDelete(ctx context.Context, s *scope) error {
 	live, err := r.readLive(ctx, s)
 	if err != nil {
@@ -33,10 +34,11 @@ func (r *Reconciler) reconcileDelete(ctx context.Context, s *scope) error {
 			return err
 		}
 	}
-	if withCluster && !live.usesSQLite() && live.record.Served && !conditions.IsTrue(s.controlPlane, controlplanev1.DeletingCondition) {
-		r.Recorder.Eventf(s.controlPlane, nil, corev1.EventTypeWarning, "DeletingToken", "Delete", "The external datastore is kept, but cannot be used "+
-			"without the token and the CAs, which are deleted with the Cluster. To keep them, back up the Secrets with the label %s=%s now",
-			clusterv1.ClusterNameLabel, s.cluster.Name)
+	if !withCluster && !clustersecret.OwnedByPreviousCluster(s.controlPlane, live.cluster) {
+		keeper := r.keeper(s)
+		if err := keeper.KeepWithCluster(ctx, credentials.SecretNames(s.cluster.Name)...); err != nil {
+			return err
+		}
 	}
 	// A foreground deletion removes the servers first. The workers then need a new control plane, which this one must not block.
 	serversGone := !withCluster && live.statefulSet == nil && len(live.pods) == 0
@@ -55,7 +57,7 @@ func (r *Reconciler) reconcileDelete(ctx context.Context, s *scope) error {
 	remaining := live.deletable(withCluster && live.claim != nil)
 	if len(remaining) == 0 {
 		if withCluster {
-			if err := r.ownCopies(ctx, s); err != nil {
+			if err := errors.Join(r.leaveKeys(ctx, s), r.ownCopies(ctx, s)); err != nil {
 				return err
 			}
 		}
@@ -73,6 +75,14 @@ func (r *Reconciler) reconcileDelete(ctx context.Context, s *scope) error {
 	slices.Sort(waiting)
 	r.reportDeleting(s, controlplanev1.WaitingForServersDeletionReason, "Waiting for the servers' objects to be deleted: "+clog.StringListToString(slices.Compact(waiting)))
 	return errors.Join(errs...)
+}
+
+// leaveKeys completes the recovery Secret, unless no server ever had the keys.
+func (r *Reconciler) leaveKeys(ctx context.Context, s *scope) error {
+	if s.state().Phase == initialization.NotStarted {
+		return nil
+	}
+	return r.recovery(s).Leave(ctx)
 }
 
 // deletable returns the objects to delete next. The garbage collector cannot be relied on, because a restore drops owner

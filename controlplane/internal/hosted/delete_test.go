@@ -17,6 +17,7 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/hosted/hostedserver"
+	"github.com/capk3s/capk3s/pkg/clustersecret"
 )
 
 func TestReconcile_FromAStaleCacheLeavesTheCopiesToTheGarbageCollector(t *testing.T) {
@@ -35,7 +36,7 @@ func TestReconcile_FromAStaleCacheLeavesTheCopiesToTheGarbageCollector(t *testin
 	c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(cluster, controlPlane, secret).Build()
 	r := &Reconciler{Client: c, APIReader: c}
 	reconcile := func() error {
-		_, err := r.reconcile(t.Context(), &scope{facts: facts{cluster: cluster, controlPlane: controlPlane.DeepCopy()}})
+		_, err := r.reconcile(t.Context(), &scope{facts: facts{cluster: cluster, controlPlane: controlPlane.DeepCopy()}, memory: r.memories.Of(cluster, controlPlane)})
 		return err
 	}
 
@@ -44,4 +45,24 @@ func TestReconcile_FromAStaleCacheLeavesTheCopiesToTheGarbageCollector(t *testin
 
 	require.NoError(t, c.Get(t.Context(), client.ObjectKeyFromObject(secret), secret))
 	assert.True(t, metav1.IsControlledBy(secret, controlPlane))
+}
+
+func TestFindRestoredKey_IgnoresKeysThatACurrentOrPreviousClusterOwns(t *testing.T) {
+	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "c", UID: "current"}}
+	previous := cluster.DeepCopy()
+	previous.UID = "previous"
+	for want, ownerSets := range map[string][][]metav1.OwnerReference{
+		"c-token": {nil},
+		"":        {{clustersecret.ClusterReference(cluster)}, {clustersecret.ClusterReference(previous)}},
+	} {
+		for _, owners := range ownerSets {
+			secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{
+				Namespace: "default", Name: "c-token", Labels: map[string]string{controlplanev1.ManagedLabel: ""}, OwnerReferences: owners,
+			}}
+			f := &facts{cluster: cluster, controlPlane: &controlplanev1.KThreesHostedControlPlane{}}
+			found, err := f.findRestoredKey(t.Context(), fake.NewClientBuilder().WithObjects(secret).Build())
+			require.NoError(t, err)
+			assert.Equal(t, want, found, owners)
+		}
+	}
 }

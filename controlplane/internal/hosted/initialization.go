@@ -19,6 +19,7 @@ import (
 	"github.com/capk3s/capk3s/internal/hosted/hostedserver"
 	"github.com/capk3s/capk3s/internal/spec/clusternetwork"
 	"github.com/capk3s/capk3s/pkg/certs"
+	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/pkg/token"
@@ -31,13 +32,16 @@ var errStale = errors.New("the cached control plane is outdated")
 const restoredKeyAnnotation = "controlplane.cluster.x-k8s.io/k3s-restored-key"
 
 // findRestoredKey returns the name of a Secret that the operator wrote for an earlier control plane, or "". The operator creates
-// keys with a controller, and their copies only after the record. A Secret with a different controller is about to be garbage collected.
+// keys with the Cluster as an owner, and their copies only after the record. A Secret of a previous Cluster or with a different
+// controller is about to be garbage collected.
 func (f *facts) findRestoredKey(ctx context.Context, reader client.Reader) (string, error) {
 	cluster := f.cluster.Name
 	secrets, err := f.managedSecrets(ctx, reader, append(hostedserver.SecretNames(cluster), token.SecretName(cluster), certs.ServerCA.SecretName(cluster))...)
 	for _, secret := range secrets {
-		adoptedAfterRestore := metav1.IsControlledBy(secret, f.controlPlane) && secret.GetAnnotations()[restoredKeyAnnotation] != ""
-		if metav1.GetControllerOf(secret) == nil || adoptedAfterRestore {
+		adopted := metav1.IsControlledBy(secret, f.controlPlane) || clustersecret.OwnedByCluster(secret, f.cluster)
+		adoptedAfterRestore := adopted && secret.GetAnnotations()[restoredKeyAnnotation] != ""
+		unowned := !adopted && metav1.GetControllerOf(secret) == nil && !clustersecret.OwnedByPreviousCluster(secret, f.cluster)
+		if unowned || adoptedAfterRestore {
 			return secret.GetName(), nil
 		}
 	}

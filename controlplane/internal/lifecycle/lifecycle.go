@@ -30,6 +30,10 @@ type Start struct {
 
 	// BeforePause runs even if the cluster is paused, and returns true to end the reconcile. It may be nil.
 	BeforePause func(*clusterv1.Cluster) (bool, error)
+
+	// WithoutCluster is called for a deleted control plane whose Cluster no longer exists, and returns true if it has finished the
+	// deletion. It may be nil.
+	WithoutCluster func() (bool, error)
 }
 
 // Read reads a control plane, adds its finalizer and its Paused condition, and returns its Cluster. The Cluster is nil if the
@@ -48,6 +52,11 @@ func (s Start) Read(ctx context.Context, key client.ObjectKey, controlPlane paus
 	cluster, err := util.GetOwnerCluster(ctx, s.Client, metav1.ObjectMeta{Namespace: key.Namespace, OwnerReferences: controlPlane.GetOwnerReferences()})
 	switch missing := apierrors.IsNotFound(err); {
 	case missing && !controlPlane.GetDeletionTimestamp().IsZero():
+		if s.WithoutCluster != nil {
+			if finished, err := s.WithoutCluster(); err != nil || finished {
+				return nil, err
+			}
+		}
 		s.Recorder.Eventf(controlPlane, nil, corev1.EventTypeWarning, "ClusterMissing", "Delete",
 			"The servers cannot be deleted because Cluster %s does not exist. Create the Cluster again, then delete it", controlPlane.GetLabels()[clusterv1.ClusterNameLabel])
 		return nil, nil

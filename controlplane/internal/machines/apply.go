@@ -20,6 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -38,8 +39,8 @@ const (
 // Sync updates all Machines in place, without a rollout. It applies their labels, annotations, deletion timeouts, readiness gates
 // and taints. Their KThreesConfigs and infrastructure machines get the labels and annotations too.
 //
-// Sync also sets each Machine's owner reference to the control plane, which is missing after the Machine is restored from a
-// backup.
+// Sync also sets each Machine's owner references to the control plane and the Cluster, which are missing after the Machine is
+// restored from a backup.
 func (w *Writer) Sync(ctx context.Context) error {
 	for _, name := range Names(w.Machines) {
 		if err := w.syncMachine(ctx, w.Machines[name]); err != nil {
@@ -177,10 +178,10 @@ func machineNeedsApply(current, desired *clusterv1.Machine) bool {
 	applied := slices.ContainsFunc(current.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
 		return entry.Manager == fieldManager && entry.Operation == metav1.ManagedFieldsOperationApply
 	})
-	owned := slices.ContainsFunc(current.OwnerReferences, func(ref metav1.OwnerReference) bool {
-		return equality.Semantic.DeepEqual(ref, desired.OwnerReferences[0])
+	lacksOwner := slices.ContainsFunc(desired.OwnerReferences, func(wanted metav1.OwnerReference) bool {
+		return !slices.ContainsFunc(current.OwnerReferences, func(ref metav1.OwnerReference) bool { return equality.Semantic.DeepEqual(ref, wanted) })
 	})
-	return !owned || !applied ||
+	return lacksOwner || !applied ||
 		!metadataApplied(current, fieldManager, desired.Labels, desired.Annotations) ||
 		!equality.Semantic.DeepEqual(current.Spec.ReadinessGates, desired.Spec.ReadinessGates) ||
 		!equality.Semantic.DeepEqual(current.Spec.Deletion, desired.Spec.Deletion) ||
@@ -249,9 +250,7 @@ func (w *Writer) OwnTemplate(ctx context.Context) error {
 	if w.Template == nil || util.HasOwner(w.Template.GetOwnerReferences(), clusterv1.GroupVersion.String(), []string{"ClusterClass"}) {
 		return nil
 	}
-	owner := metav1.OwnerReference{
-		APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: w.Cluster.Name, UID: w.Cluster.UID,
-	}
+	owner := clustersecret.ClusterReference(w.Cluster)
 	if util.HasExactOwnerRef(w.Template.GetOwnerReferences(), owner) {
 		return nil
 	}

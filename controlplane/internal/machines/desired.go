@@ -63,7 +63,7 @@ func (d *Desired) Machine(machine *clusterv1.Machine) *clusterv1.Machine {
 			UID:             machine.UID,
 			Labels:          d.machineLabels(),
 			Annotations:     d.Annotations(machine),
-			OwnerReferences: []metav1.OwnerReference{clustersecret.Reference(d.ControlPlane)},
+			OwnerReferences: []metav1.OwnerReference{clustersecret.Reference(d.ControlPlane), clustersecret.ClusterReference(d.Cluster)},
 		},
 		Spec: clusterv1.MachineSpec{
 			ClusterName:       d.Cluster.Name,

@@ -71,7 +71,7 @@ func TestDesiredMachine_UpdatesMutableFieldsWithoutARollout(t *testing.T) {
 		t.Run(tc.name, func(t *testing.T) {
 			d := newDesired(1)
 			existing := d.Machines["m0"]
-			existing.OwnerReferences = []metav1.OwnerReference{clustersecret.Reference(d.ControlPlane)}
+			existing.OwnerReferences = []metav1.OwnerReference{clustersecret.Reference(d.ControlPlane), clustersecret.ClusterReference(d.Cluster)}
 			unchanged := d.Machine(existing)
 			existing.Labels, existing.Annotations, existing.Spec = unchanged.Labels, unchanged.Annotations, unchanged.Spec
 			existing.ManagedFields = []metav1.ManagedFieldsEntry{{Manager: fieldManager, Operation: metav1.ManagedFieldsOperationApply}}

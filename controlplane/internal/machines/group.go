@@ -91,7 +91,14 @@ func (g *Group) List(ctx context.Context, reader client.Reader) (own, foreign co
 	all := collections.FromMachineList(list)
 	own = all.Filter(collections.Not(g.hasOtherController))
 	foreign = all.Filter(g.hasOtherController)
-	if !g.ControlPlane.DeletionTimestamp.IsZero() {
+	switch {
+	case g.ControlPlane.DeletionTimestamp.IsZero():
+	case g.Referenced() && !g.Cluster.DeletionTimestamp.IsZero():
+		// Cluster API waits only for the control plane that the Cluster references, so that control plane also deletes the servers
+		// that it has not yet adopted from its predecessor.
+		own = all.Filter(ofAnyControlPlane)
+		foreign = foreign.Difference(own)
+	default:
 		// A control plane that is being deleted adopts no Machines, so keep only those that are labeled with its name.
 		own = own.Filter(g.hasControlPlaneLabel)
 	}

@@ -20,6 +20,7 @@ import (
 	clusterctlv1 "sigs.k8s.io/cluster-api/cmd/clusterctl/api/v1alpha3"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
@@ -158,7 +159,10 @@ func listKinds(ctx context.Context, s *target.Scope) ([]schema.GroupVersionKind,
 }
 
 func (b *objectCollector) include(object *unstructured.Unstructured) bool {
+	_, isRecoverySecret := object.GetLabels()[controlplanev1.RecoveryLabel]
 	switch label := object.GetLabels()[clusterv1.ClusterNameLabel]; {
+	case isRecoverySecret: // The operator writes it again, and it may belong to a deleted cluster with the same name.
+		return false
 	case target.IsCluster(object):
 		return object.GetName() == b.cluster.Name
 	case label == b.cluster.Name:

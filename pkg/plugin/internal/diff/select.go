@@ -271,8 +271,8 @@ func (c *comparison) skipControlPlane(o manifest.Object) {
 	case c.given.Has(objectRef{controlPlaneKind, c.KThrees().Name}):
 		c.skip(o, "no Cluster references this control plane in spec.controlPlaneRef")
 	default:
-		c.skipUndetermined(o, fmt.Sprintf("the name differs from the Cluster's existing control plane, %s. Keep the existing name, because a rename would delete the servers, "+
-			"the token and the certificate authorities. If this control plane belongs to a new Cluster, add that Cluster to the input", c.KThrees().Name))
+		c.skipUndetermined(o, fmt.Sprintf("the name differs from the Cluster's existing control plane, %s. After a rename, the new control plane adopts the servers. "+
+			"To preview other changes, compare them under the existing name. If this control plane belongs to a new Cluster, add that Cluster to the input", c.KThrees().Name))
 	}
 }
 
