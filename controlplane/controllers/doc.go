@@ -17,6 +17,7 @@
 //	credentials.go     reconciles the token, the CAs and the kubeconfig, and plans CA rotations
 //	expiry.go          finds the Machines whose certificates expire soon
 //	spec_check.go      validates the spec
+//	snapshot_folder.go chooses the cluster's folder in the bucket
 //
 //	plan.go            the plan, and the order of the planners
 //	waits.go           blocked changes, and which of them get a warning
