@@ -76,8 +76,8 @@ func TestDiff_ComparesOrNamesEveryObject(t *testing.T) {
 	}{
 		"everything, unchanged":          {[]string{cluster, servers, workers}, 0, "Cluster " + f.cluster.Namespace + "/c: no changes.\nNo machine would be replaced.\n"},
 		"a change in the first file":     {[]string{controlPlaneManifest("c-control-plane", next, ""), workers}, 1, "Machine m0 would be replaced"},
-		"a different controlPlaneRef":    {[]string{clusterManifest("c", "renamed"), renamed, workers}, 1, "Machine m0 would be replaced: spec.controlPlaneRef references a different"},
-		"the same in v1beta1":            {[]string{inV1Beta1(clusterManifest("c", "renamed"))}, 1, "Machine m0 would be replaced: spec.controlPlaneRef"},
+		"a different controlPlaneRef":    {[]string{clusterManifest("c", "renamed"), renamed, workers}, 2, "The new control plane adopts the servers once c-control-plane is deleted"},
+		"the same in v1beta1":            {[]string{inV1Beta1(clusterManifest("c", "renamed"))}, 2, "spec.controlPlaneRef would change"},
 		"a renamed control plane":        {[]string{renamed, workers}, 2, "the name differs from the Cluster's existing control plane, c-control-plane"},
 		"renamed workers":                {[]string{servers, deploymentManifest("renamed", "c", next)}, 2, "the input omits these existing objects: MachineDeployment workers"},
 		"additional workers":             {[]string{workers, deploymentManifest("more", "c", next)}, 0, "the object does not exist yet and would be created"},

@@ -28,7 +28,7 @@ read.
 
 The command compares the Cluster, its KThreesControlPlane, its MachineDeployments and the templates that they use. It prints
 the changed fields, the affected machines, SpecValid warnings and missing templates. A template that changes in place affects
-only new machines. A different controlPlaneRef in the Cluster replaces all servers. A changed
+only new machines. A changed
 spec.rollout.rotateTokensAfter restarts K3s on the servers but replaces no machine, so it does not affect the exit code.
 
 With the rollout strategy InPlace, the command names the fields that restart K3s and the fields that require a new server (in
@@ -40,7 +40,8 @@ Outdated workers are always listed as replaced. If only their version changes an
 the command adds that Cluster API may update them in place instead (in JSON: "mayUpdateInPlace").
 
 All other objects are listed as "Not compared" (in JSON: "skipped"), each with a reason. The list also includes any existing
-control plane, MachineDeployment or MachinePool that is missing from the input, because pruning it would delete its machines.
+control plane, MachineDeployment or MachinePool that is missing from the input, because pruning it would delete its machines,
+or leave the servers unmanaged.
 
 The exit code is 0 if no machine would be replaced or deleted, and 1 if some would. A restart does not count. It is 2 if
 the command failed, nothing was compared, the API server or the operator would reject the change, or the change would wait
@@ -48,7 +49,7 @@ for the fallback. It is also 2 if the effect cannot be determined:
 
   - a possible rename of the control plane or of a group of workers;
   - a changed MachinePool, MachineSet or Machine;
-  - a different infrastructureRef or a new topology in the Cluster;
+  - a different controlPlaneRef or infrastructureRef, or a new topology, in the Cluster;
   - a kustomization, or a Cluster API kind or version that is not served.
 
 The command does not apply to a hosted control plane.`,

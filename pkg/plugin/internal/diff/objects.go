@@ -114,19 +114,8 @@ func (c *comparison) compareCluster(ctx context.Context, source manifest.Object,
 	}
 	o := newObjectDiff(source, before, after)
 	if changed.Spec.ControlPlaneRef != c.Cluster.Spec.ControlPlaneRef {
-		servers, err := c.Machines(ctx, client.HasLabels{clusterv1.MachineControlPlaneLabel})
-		if err != nil {
-			return err
-		}
-		for i := range servers {
-			o.replace(&servers[i], []string{"spec.controlPlaneRef references a different control plane"})
-		}
-		const effect = "spec.controlPlaneRef would change. Deleting the existing control plane would delete its servers, the token and the certificate authorities. Keep the reference set to "
-		if len(o.Replaced) == 0 {
-			c.skipUndetermined(source, effect+c.KThrees().Name)
-		} else {
-			o.Warnings = append(o.Warnings, effect+c.KThrees().Name)
-		}
+		c.skipUndetermined(source, "spec.controlPlaneRef would change. The new control plane adopts the servers once "+c.KThrees().Name+" is deleted, "+
+			"and replaces those that differ from its spec. To preview that, compare the spec under the existing name")
 	}
 	if live := c.Cluster.Spec.InfrastructureRef; live.IsDefined() && changed.Spec.InfrastructureRef != live {
 		c.skipUndetermined(source, "spec.infrastructureRef would change. Deleting the previous infrastructure object may delete the cluster's network and load balancer")

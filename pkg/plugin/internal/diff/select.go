@@ -103,8 +103,12 @@ func compare(ctx context.Context, s *target.Scope, manifests *manifest.Set, inpu
 		return nil, c.nothingCompared(inputName)
 	}
 	for _, missing := range c.notGiven(append([]objectRef{{controlPlaneKind, s.KThrees().Name}}, c.workers...)) {
+		effect := "its machines will be deleted"
+		if missing.kind == controlPlaneKind {
+			effect = "nothing will manage the servers"
+		}
 		c.result.Skipped = append(c.result.Skipped, skippedObject{
-			Kind: missing.kind.Kind, Name: missing.name, Reason: "the object exists but is not in the input. If your deployment tool prunes it, its machines will be deleted",
+			Kind: missing.kind.Kind, Name: missing.name, Reason: "the object exists but is not in the input. If your deployment tool prunes it, " + effect,
 		})
 	}
 	return c.result, nil
