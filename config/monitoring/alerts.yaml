@@ -11,7 +11,7 @@ spec:
       expr: |
         sum by (namespace, name, cluster_name) ({__name__=~"capi_kthrees(hosted)?controlplane_status_condition", type="Available", status="True", reason!="ScaledToZero"}) == 0
         and on (namespace, name, cluster_name) {__name__=~"capi_kthrees(hosted)?controlplane_status_condition", type="Initialized", status="True"} == 1
-        unless on (namespace, name, cluster_name) {__name__=~"capi_kthrees(hosted)?controlplane_status_condition", type="Deleting", status="True"} == 1
+        unless on (namespace, name, cluster_name) {__name__=~"capi_kthrees(hosted)?controlplane_status_condition", type="Deleting", status="True", reason!="WaitingForSuccessor"} == 1
       for: 10m
       labels: {severity: critical}
       annotations:

@@ -43,6 +43,13 @@ func TestAlerts_FireForWhatTheyAreAbout(t *testing.T) {
 			condition(controlplanev1.AvailableCondition, metav1.ConditionFalse, clusterv1.NotAvailableReason)(s)
 			condition(controlplanev1.DeletingCondition, metav1.ConditionTrue, controlplanev1.WaitingForWorkersDeletionReason)(s)
 		}},
+		"only the control plane was deleted": {
+			is: func(s *state) {
+				condition(controlplanev1.AvailableCondition, metav1.ConditionFalse, clusterv1.NotAvailableReason)(s)
+				condition(controlplanev1.DeletingCondition, metav1.ConditionTrue, controlplanev1.WaitingForSuccessorReason)(s)
+			},
+			want: []string{"CAPK3sControlPlaneUnavailable"},
+		},
 		"a member of etcd is lost": {
 			is:   condition(controlplanev1.EtcdClusterHealthyCondition, metav1.ConditionFalse, controlplanev1.EtcdNotHealthyReason),
 			want: []string{"CAPK3sEtcdQuorumAtRisk"},
