@@ -194,6 +194,14 @@ func (d *modelDeletion) adopt() bool {
 	return true
 }
 
+// List finds no MachinePools.
+func (d *modelDeletion) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
+	if _, isPools := list.(*clusterv1.MachinePoolList); isPools {
+		return nil
+	}
+	return d.modelAPI.List(ctx, list, options...)
+}
+
 // Patch stores new owners. Some requests fail.
 func (d *modelDeletion) Patch(_ context.Context, object client.Object, _ client.Patch, _ ...client.PatchOption) error {
 	if d.m.chance(4) {
