@@ -98,7 +98,7 @@ func (r *Reconciler) act(ctx context.Context, s *scope, p *plan) error {
 		errs = append(errs, hostpool.RequestLogin(ctx, r.Client, host, s.now))
 	}
 	if p.snapshot != "" {
-		r.saveSnapshot(ctx, s, p.snapshot)
+		r.saveSnapshot(ctx, s, p.snapshot, p.snapshotOn)
 	}
 	switch stale := s.requireFreshHealth(p); {
 	case p.machineChange == machineChange{}:
@@ -243,13 +243,13 @@ func (r *Reconciler) removeThroughPlaceholder(ctx context.Context, s *scope, mem
 
 // saveSnapshot requests a snapshot from K3s in the background, because saving one can take minutes. A later reconcile will find
 // the snapshot in K3s's list, or the error in [lifecycle.Memory.Retries].
-func (r *Reconciler) saveSnapshot(ctx context.Context, s *scope, name string) {
+func (r *Reconciler) saveSnapshot(ctx context.Context, s *scope, name string, server *clusterv1.Machine) {
 	memory := s.memory
 	fail := func(err error) { memory.Retries.Add(failedSnapshotOperation, err.Error(), r.now()) }
 	// The cache holds only labeled Secrets, so the user's S3 Secret is read from the API server.
 	settings, err := snapshot.ReadSettings(ctx, r.APIReader, s.ControlPlane)
-	supervisor, supervisorErr := s.remote.Supervisor()
-	if err = cmp.Or(err, supervisorErr); err != nil {
+	save, saverErr := s.snapshotSaver(server)
+	if err = cmp.Or(err, saverErr); err != nil {
 		fail(err)
 		return
 	}
@@ -260,7 +260,7 @@ func (r *Reconciler) saveSnapshot(ctx context.Context, s *scope, name string) {
 		defer memory.snapshotSaves.Add(1)
 		var saved string
 		err := isolation.Recover(ctx, func() (err error) {
-			saved, err = supervisor.SaveSnapshotWith(context.WithoutCancel(ctx), name, settings)
+			saved, err = save(context.WithoutCancel(ctx), name, settings)
 			return err
 		})
 		if err != nil {

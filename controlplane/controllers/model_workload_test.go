@@ -136,7 +136,15 @@ func (w modelWorkload) Snapshots(context.Context, *controlplanev1.KThreesControl
 
 // SaveSnapshotWith keeps only the new snapshot unless the cluster has a bucket, because older ones have no effect on a rollout.
 func (w modelWorkload) SaveSnapshotWith(_ context.Context, name string, _ k3s.SnapshotSettings) (string, error) {
-	m := w.m
+	return w.m.saveSnapshotOn(nil, name)
+}
+
+func (v modelSupervisor) SaveSnapshotWith(_ context.Context, name string, _ k3s.SnapshotSettings) (string, error) {
+	return v.m.saveSnapshotOn(v.server, name)
+}
+
+// saveSnapshotOn saves a snapshot on the given server, or on any if it is nil.
+func (m *model) saveSnapshotOn(server *modelServer, name string) (string, error) {
 	m.acting.Lock()
 	defer m.acting.Unlock()
 	if !m.connected() || m.chance(4) {
@@ -145,8 +153,14 @@ func (w modelWorkload) SaveSnapshotWith(_ context.Context, name string, _ k3s.Sn
 	if m.tokens != nil {
 		return m.saveToBucket(name), nil
 	}
-	name = fmt.Sprintf("%s-s-%d", name, m.now.Unix())
-	m.snapshots = []snapshot.Snapshot{{Name: name, Location: "file:///" + name, Created: metav1.NewTime(m.now)}}
+	if server == nil {
+		server = m.anyOf(m.isServing)
+	}
+	if server == nil {
+		return "", errNoConnection
+	}
+	name = fmt.Sprintf("%s-%s-%d", name, server.name, m.now.Unix())
+	m.snapshots = []snapshot.Snapshot{{Name: name, Node: server.name, Location: "file:///" + name, Created: metav1.NewTime(m.now)}}
 	m.logf("K3s saves snapshot %s", name)
 	m.controller.wake()
 	return name, nil

@@ -31,8 +31,9 @@ type plan struct {
 	// operator creates a placeholder Node for this member. Set this field only through the quorum check in [plan.admit].
 	placeholder *k3s.Member
 
-	// snapshot is the name prefix of a snapshot to save, or empty. Set this field only through [plan.admit].
-	snapshot string
+	// snapshot is the name prefix of a snapshot to save, or empty. snapshotOn is the server that saves it, or nil for any.
+	snapshot   string
+	snapshotOn *clusterv1.Machine
 
 	// disrupts is true if [plan.admit] has allowed a step, which then relies on the probes of the etcd members.
 	disrupts bool

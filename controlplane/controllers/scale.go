@@ -43,7 +43,7 @@ func planReplicas(s *scope, p *plan) {
 }
 
 func planScaleDown(s *scope, p *plan, machine *clusterv1.Machine, outdated collections.Machines) {
-	if !p.waitForRemoval(s, machine, outdated) {
+	if !p.waitForRemoval(s, machine, outdated) && !p.waitFor(scaleDown, p.keepsSnapshot(s, machine)) {
 		p.planDelete(s, machine)
 	}
 }
@@ -71,7 +71,9 @@ func planReplacement(s *scope, p *plan, machine *clusterv1.Machine, outdated col
 	if s.etcd().NodeReady(machine) && p.waitFor(scaleDown, p.hostAvailable(s, collections.FromMachines(machine))) {
 		return
 	}
-	p.planDelete(s, machine)
+	if !p.waitFor(scaleDown, p.keepsSnapshot(s, machine)) {
+		p.planDelete(s, machine)
+	}
 }
 
 // waitForRemoval adds the reasons why a server cannot be deleted yet to the plan. It returns true if there are any.

@@ -47,12 +47,15 @@ func TestSnapshots(t *testing.T) {
 		}
 		return s.settled(1, 0)
 	})
-	assert.Equal(t, 1, s.servers.savedSnapshots(), "one snapshot for one rollout")
+	assert.Equal(t, 2, s.servers.savedSnapshots(), "one snapshot before the rollout, and one on the new server")
 	record, err := snapshot.RecordOf(s.controlPlane())
 	require.NoError(t, err)
-	require.Len(t, record, 1)
+	require.Len(t, record, 2)
+	slices.SortFunc(record, func(a, b snapshot.Snapshot) int { return strings.Compare(b.Name, a.Name) })
 	assert.Contains(t, record[0].Name, "before-v1.37.1-k3s1-")
 	assert.Equal(t, envtest.Version, record[0].Version, "that of the server that took it")
+	assert.Contains(t, record[1].Name, "before-deletion-")
+	assert.Equal(t, s.machineNames(), []string{record[1].Node}, "the remaining server has a snapshot")
 	old := s.servers.currentToken()
 	assert.Equal(t, k3s.TokenHash(old), record[0].TokenHash)
 

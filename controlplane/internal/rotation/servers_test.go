@@ -47,6 +47,10 @@ type scriptedServer struct {
 	port uint16
 }
 
+func (scriptedServer) SaveSnapshotWith(context.Context, string, k3s.SnapshotSettings) (string, error) {
+	return "", errDown
+}
+
 func (scriptedServer) CABundle(context.Context) ([]byte, error) { return nil, errDown }
 
 func (s scriptedServer) Ready(context.Context) error { return s.notReady }

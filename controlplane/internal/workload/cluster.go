@@ -85,5 +85,6 @@ type Server interface {
 	AcceptsToken(ctx context.Context, user, token string) (bool, error)
 	CABundle(ctx context.Context) ([]byte, error)
 	RotateToken(ctx context.Context, password string) error
+	SaveSnapshotWith(ctx context.Context, name string, settings k3s.SnapshotSettings) (string, error)
 	Close()
 }
