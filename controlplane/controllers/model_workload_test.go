@@ -134,6 +134,13 @@ func (w modelWorkload) Snapshots(context.Context, *controlplanev1.KThreesControl
 	return slices.Clone(w.m.snapshots), w.reach()
 }
 
+// NewestSnapshot searches the bucket, which is reachable without the servers.
+func (w modelWorkload) NewestSnapshot(_ context.Context, search snapshot.Search) (*snapshot.Snapshot, error) {
+	listed := snapshot.WithTokens(slices.DeleteFunc(slices.Clone(w.m.snapshots), search.Skip), search.TokenHashes)
+	slices.SortFunc(listed, snapshot.NewestFirst)
+	return snapshot.Find(listed, controlplanev1.LatestSnapshot), nil
+}
+
 // SaveSnapshotWith keeps only the new snapshot unless the cluster has a bucket, because older ones have no effect on a rollout.
 func (w modelWorkload) SaveSnapshotWith(_ context.Context, name string, _ k3s.SnapshotSettings) (string, error) {
 	return w.m.saveSnapshotOn(nil, name)

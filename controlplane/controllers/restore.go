@@ -94,8 +94,7 @@ func restoreChecks(s *scope) restore.Checks {
 	}
 }
 
-// readRestoreFacts probes the endpoint and validates the spec for a pending restore request. If the restore would delete running
-// servers, it also confirms that the snapshot is still in the bucket.
+// readRestoreFacts probes the endpoint and validates the spec for a pending restore request.
 func (r *Reconciler) readRestoreFacts(ctx context.Context, s *scope) {
 	spec := &s.ControlPlane.Spec
 	facts := &s.restore
@@ -107,6 +106,11 @@ func (r *Reconciler) readRestoreFacts(ctx context.Context, s *scope) {
 	}
 	// The cache holds only labeled Secrets, so the user's Secrets are read from the API server.
 	facts.SpecProblem, facts.VerifyErr = rendered.CheckWithSecrets(ctx, r.APIReader, s.ControlPlane.Namespace, &spec.KThreesConfigSpec, spec.Version)
+}
+
+// findRequestedSnapshot confirms that the snapshot is still in the bucket, if the restore would delete running servers.
+func (r *Reconciler) findRequestedSnapshot(ctx context.Context, s *scope) {
+	facts := &s.restore
 	name := s.restoreState().SnapshotToFind()
 	if name == "" {
 		return

@@ -105,6 +105,10 @@ type scope struct {
 	snapshots       []snapshot.Snapshot
 	snapshotsListed bool
 
+	// bucketSearch is nil unless a restore is about to resolve "latest". snapshotsSeen is copied from [clusterState].
+	bucketSearch  *snapshots.BucketSearch
+	snapshotsSeen time.Time
+
 	// tokenHashes lists the hashes of all server tokens that the cluster has used. It is nil if they are unknown.
 	tokenHashes []string
 }
@@ -212,6 +216,7 @@ func (s *scope) catalog() *snapshots.Catalog {
 	restoreNotStarted := !s.record.Restores() || s.requestedRestore() != nil
 	return &snapshots.Catalog{
 		Group: &s.Group, Record: s.record, Now: s.now, Known: s.snapshots, Token: s.credentials.Token, TokenHashes: s.tokenHashes,
+		Search: s.bucketSearch, ListSeen: s.snapshotsSeen,
 		// Once a restore has started, the Secret must really hold the snapshot's token.
 		SwitchesToken: request.SwitchesToken() && restoreNotStarted,
 	}

@@ -38,6 +38,10 @@ type clusterState struct {
 	snapshotSaves   atomic.Int64
 	snapshotListing snapshots.Listing
 
+	// snapshotsSeen is when the record of the snapshots last agreed with K3s' list. lastSearch is the last search of the bucket.
+	snapshotsSeen time.Time
+	lastSearch    lastSearch
+
 	// snapshotDigest is the [snapshots.Digest] of the last list. [Reconciler.snapshotsChanged] reads it outside the reconcile.
 	snapshotDigest atomic.Uint64
 

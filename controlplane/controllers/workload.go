@@ -58,6 +58,11 @@ func (r *Reconciler) readWorkload(ctx context.Context, s *scope) {
 	} else {
 		s.workload = workload.Unreachable(errNoServerYet)
 	}
+	s.snapshotsSeen = s.memory.snapshotsSeen
+	r.searchBucket(ctx, s)
+	if hasEndpoint && checksRestore {
+		r.findRequestedSnapshot(ctx, s)
+	}
 	// After a trial, the previous servers run until their Machines are gone.
 	serversRun := restore.PhaseOf(s.record) == restore.EndingTrial && len(s.Machines) > 0
 	switch since := &s.memory.unreachableSince; {
@@ -202,13 +207,19 @@ func (s *scope) serverConfig(machine string) k3s.Config {
 	return s.dropIns.ServerSettings(s.Cluster, spec)
 }
 
-// readSnapshots reads the list of etcd snapshots from K3s. If the list is unchanged or cannot be read, the scope keeps the
-// snapshots from the snapshots annotation.
+// readSnapshots reads the list of etcd snapshots from K3s. If the list is unchanged, cannot be read or belongs to an emptied
+// cluster, the scope keeps the snapshots from the snapshots annotation.
 func (s *scope) readSnapshots(ctx context.Context) {
+	if !s.servesRealData() {
+		return
+	}
 	catalog := s.catalog()
 	saves := s.memory.snapshotSaves.Load()
 	current := catalog.Listing(s.workload.Nodes, s.ControlPlane.Annotations[controlplanev1.SnapshotsAnnotation], saves)
 	upToDate := s.memory.snapshotListing.Covers(current) && !s.needsAllSnapshots()
+	if upToDate {
+		s.memory.snapshotsSeen = s.now
+	}
 	if s.mayReachRemovedServer() || upToDate {
 		return
 	}
@@ -220,6 +231,7 @@ func (s *scope) readSnapshots(ctx context.Context) {
 	s.memory.snapshotDigest.Store(snapshots.Digest(listed))
 	s.snapshots = s.withoutMislabeled(catalog.Merge(listed, s.etcd()))
 	s.snapshotsListed = true
+	s.memory.snapshotsSeen = s.now
 	// The listing includes the annotation that this reconcile will save, so the snapshots are listed again if that write is lost.
 	if annotation, err := snapshot.Annotation(s.snapshots); err == nil {
 		s.memory.snapshotListing = catalog.Listing(s.workload.Nodes, annotation, saves)

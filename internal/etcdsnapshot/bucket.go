@@ -23,23 +23,11 @@ var ErrNotInBucket = errors.New("the bucket has no snapshot of that name")
 
 // Download copies a snapshot from a bucket. It uses only the credentials in the settings, and none of this computer.
 func Download(ctx context.Context, bucket k3s.SnapshotBucket, name string, to io.Writer) error {
-	if bucket.AccessKey == "" {
-		return errors.New("only the servers have credentials for the bucket")
-	}
-	transport, err := transportFor(bucket)
+	client, disconnect, err := connect(bucket, func(transport *http.Transport) (http.RoundTripper, error) { return transport, nil })
 	if err != nil {
 		return err
 	}
-	defer transport.CloseIdleConnections()
-	lookups := map[string]minio.BucketLookupType{"dns": minio.BucketLookupDNS, "path": minio.BucketLookupPath}
-	client, err := minio.NewCore(bucket.Endpoint, &minio.Options{
-		Creds:  credentials.NewStaticV4(bucket.AccessKey, bucket.SecretKey, bucket.SessionToken),
-		Secure: !bucket.Insecure, Region: bucket.Region, BucketLookup: lookups[strings.ToLower(bucket.BucketLookup)],
-		Transport: transport, MaxRetries: 2,
-	})
-	if err != nil {
-		return err
-	}
+	defer disconnect()
 	content, _, _, err := client.GetObject(ctx, bucket.Bucket, path.Join(bucket.Folder, name), minio.GetObjectOptions{})
 	if minio.ToErrorResponse(err).Code == minio.NoSuchKey {
 		return ErrNotInBucket
@@ -50,6 +38,28 @@ func Download(ctx context.Context, bucket k3s.SnapshotBucket, name string, to io
 	defer content.Close()
 	_, err = io.Copy(to, content)
 	return err
+}
+
+// connect returns a client that uses only the credentials in the settings, and sends its requests through the result of wrap.
+func connect(bucket k3s.SnapshotBucket, wrap func(*http.Transport) (http.RoundTripper, error)) (_ *minio.Core, disconnect func(), _ error) {
+	if bucket.AccessKey == "" {
+		return nil, nil, errors.New("only the servers have credentials for the bucket")
+	}
+	transport, err := transportFor(bucket)
+	if err != nil {
+		return nil, nil, err
+	}
+	wrapped, err := wrap(transport)
+	if err != nil {
+		return nil, nil, err
+	}
+	lookups := map[string]minio.BucketLookupType{"dns": minio.BucketLookupDNS, "path": minio.BucketLookupPath}
+	client, err := minio.NewCore(bucket.Endpoint, &minio.Options{
+		Creds:  credentials.NewStaticV4(bucket.AccessKey, bucket.SecretKey, bucket.SessionToken),
+		Secure: !bucket.Insecure, Region: bucket.Region, BucketLookup: lookups[strings.ToLower(bucket.BucketLookup)],
+		Transport: wrapped, MaxRetries: 2,
+	})
+	return client, transport.CloseIdleConnections, err
 }
 
 // transportFor applies the settings as K3s does.

@@ -1,4 +1,4 @@
-// Package etcdsnapshot verifies, reads and downloads the etcd snapshots of K3s, without a running server.
+// Package etcdsnapshot verifies, reads, lists and downloads the etcd snapshots of K3s, without a running server.
 package etcdsnapshot
 
 import (

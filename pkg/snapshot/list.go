@@ -101,11 +101,14 @@ func (f *file) snapshot() (Snapshot, bool) {
 		Name: f.Spec.SnapshotName, Created: f.Status.CreationTime, Size: int64(f.Status.Size), Node: f.Spec.NodeName,
 		Location: f.Spec.Location, TokenHash: f.Metadata.Annotations[k3s.SnapshotTokenHashAnnotation],
 	}
-	// Treat a snapshot with very long fields as unusable, because snapshots are listed in an annotation, which has a size limit.
-	const maxLength = 4096
-	fitsAnnotation := len(s.Name)+len(s.Location)+len(s.Node)+len(s.TokenHash) <= maxLength
 	savedByK3s := s.TokenHash != "" || !s.InBucket()
-	return s, f.Status.ReadyToUse && savedByK3s && fitsAnnotation
+	return s, f.Status.ReadyToUse && savedByK3s && s.fitsAnnotation()
+}
+
+// fitsAnnotation is false for a snapshot with very long fields, because the annotation that lists snapshots has a size limit.
+func (s *Snapshot) fitsAnnotation() bool {
+	const maxLength = 4096
+	return len(s.Name)+len(s.Location)+len(s.Node)+len(s.TokenHash) <= maxLength
 }
 
 // NewestFirst is a comparison function that sorts snapshots by descending creation time, then by name.

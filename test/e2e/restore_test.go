@@ -22,6 +22,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/hack/checkout"
+	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/plugin"
 	"github.com/capk3s/capk3s/pkg/snapshot"
 	"github.com/capk3s/capk3s/test/environment"
@@ -96,18 +97,18 @@ func (c *cluster) loseTheManagementCluster(t *testing.T) {
 	directory := t.TempDir()
 	file, passphrase := filepath.Join(directory, "example.age"), filepath.Join(directory, "passphrase")
 	require.NoError(t, os.WriteFile(passphrase, []byte("correct horse"), 0o600))
-	snapshotName, followed := "", 0
+	newest, followed := "", 0
 	for line := range strings.Lines(strings.Split(section, "\n## ")[0]) {
 		command, is := strings.CutPrefix(strings.TrimSpace(line), "clusterctl k3s ")
 		if !is {
 			continue
 		}
 		followed++
-		args := strings.Fields(strings.NewReplacer("my-cluster.age", file, "my-cluster", c.name, "SNAPSHOT", snapshotName).Replace(command))
+		args := strings.Fields(strings.NewReplacer("my-cluster.age", file, "my-cluster", c.name).Replace(command))
 		switch followed {
 		case 1:
 			c.clusterctl(append(args, "--file", file, "--passphrase-file", passphrase)...)
-			snapshotName = c.saveSnapshot()
+			newest = c.saveSnapshot()
 			c.destroyServers()
 			c.at.Stop()
 			c.at = startManagement(t, 8, "restore-new")
@@ -116,9 +117,18 @@ func (c *cluster) loseTheManagementCluster(t *testing.T) {
 			c.clusterctl(append(args, "--passphrase-file", passphrase, "--yes")...)
 		case 3:
 			c.clusterctl(append(args, "--yes")...)
+			require.Equal(t, newest, c.restoredSnapshot(), "the backup has no record of it")
 		}
 	}
 	require.Equal(t, 3, followed, "commands")
+}
+
+// restoredSnapshot returns the name of the snapshot that the last restore has used.
+func (c *cluster) restoredSnapshot() string {
+	c.t.Helper()
+	record, err := initialization.RecordOf(c.controlPlane())
+	require.NoError(c.t, err)
+	return record.Restore.Snapshot
 }
 
 // saveSnapshot returns the name of a new snapshot in the bucket once it is on record.
@@ -171,7 +181,7 @@ func (c *cluster) createBucketSecret(ctx context.Context, store *environment.S3)
 		"etcd-s3-access-key": []byte(store.AccessKey), "etcd-s3-secret-key": []byte(store.SecretKey), "etcd-s3-endpoint-ca": store.CA,
 	}})
 	return bootstrapv1.SnapshotS3Spec{
-		Bucket: environment.S3Bucket, Folder: c.name, Endpoint: store.Endpoint, Secret: bootstrapv1.SecretReference{Name: "bucket"},
+		Bucket: environment.S3Bucket, Endpoint: store.Endpoint, Secret: bootstrapv1.SecretReference{Name: "bucket"},
 	}
 }
 

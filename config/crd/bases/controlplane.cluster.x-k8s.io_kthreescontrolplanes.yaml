@@ -6352,7 +6352,7 @@ spec:
                   snapshot:
                     description: |-
                       snapshot identifies the etcd snapshot to restore. Use the name of a snapshot in the S3 bucket that
-                      kthreesConfigSpec.serverConfig.etcdSnapshots.s3 configures, or "latest" for the newest snapshot that the operator has seen
+                      kthreesConfigSpec.serverConfig.etcdSnapshots.s3 configures, or "latest" for the newest snapshot of the cluster's data
                       there. To restore from a file, use its absolute path on the new server that is created for the restore.
                     maxLength: 512
                     minLength: 1

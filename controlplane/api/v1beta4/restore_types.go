@@ -2,13 +2,13 @@ package v1beta4
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// LatestSnapshot is the spec.restore.snapshot value that selects the newest etcd snapshot that the operator has seen in S3.
+// LatestSnapshot is the spec.restore.snapshot value that selects the newest etcd snapshot of the cluster's data in S3.
 const LatestSnapshot = "latest"
 
 // RestoreSpec requests a one-time restore of the cluster's data from a snapshot of the embedded etcd.
 type RestoreSpec struct {
 	// snapshot identifies the etcd snapshot to restore. Use the name of a snapshot in the S3 bucket that
-	// kthreesConfigSpec.serverConfig.etcdSnapshots.s3 configures, or "latest" for the newest snapshot that the operator has seen
+	// kthreesConfigSpec.serverConfig.etcdSnapshots.s3 configures, or "latest" for the newest snapshot of the cluster's data
 	// there. To restore from a file, use its absolute path on the new server that is created for the restore.
 	// +required
 	// +kubebuilder:validation:MinLength=1

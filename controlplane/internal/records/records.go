@@ -37,6 +37,7 @@ var kinds = []kind{
 	{annotation: controlplanev1.InitializedAnnotation, key: "initialization", compare: initialization.Compare},
 	{annotation: controlplanev1.SnapshotsAnnotation, key: "snapshots"},
 	{annotation: controlplanev1.SnapshotFolderAnnotation, key: "snapshot-folder", compare: comparePresence},
+	{annotation: controlplanev1.EmptiedAnnotation, key: "emptied"},
 	{annotation: controlplanev1.RemediationInProgressAnnotation, key: "remediation"},
 	{annotation: controlplanev1.TokenRotationAnnotation, key: "token-rotation", compare: rotation.Compare},
 	{annotation: controlplanev1.InPlaceUpdateAnnotation, key: "in-place-update"},

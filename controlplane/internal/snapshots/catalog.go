@@ -32,6 +32,12 @@ type Catalog struct {
 	// Known lists the cluster's snapshots, newest first.
 	Known []snapshot.Snapshot
 
+	// ListSeen is when this process last knew that Known agreed with K3s' list, or zero.
+	ListSeen time.Time
+
+	// Search is the result of searching the bucket. It is nil unless a restore is about to resolve "latest".
+	Search *BucketSearch
+
 	// Token is the current token, or nil if it is not available.
 	Token *token.Token
 
@@ -62,6 +68,7 @@ func (c *Catalog) HasFresh(prefix string, since time.Time) bool {
 // that a new server has not discovered yet, and those from before the cluster had its own folder.
 func (c *Catalog) Merge(listed []snapshot.Snapshot, view *etcd.View) []snapshot.Snapshot {
 	omitsTopLevel := c.mayOmitTopLevel(listed)
+	listed = slices.DeleteFunc(listed, c.emptied().Contains)
 	// Other clusters may use the same S3 folder. Remove their snapshots from the list: they were encrypted with a token that this
 	// cluster has never used. Skip this step if the current token is not available. TokenHashes may then lack the token that the
 	// servers use, so this cluster's own snapshots would be removed too.

@@ -59,20 +59,17 @@ func (c *Catalog) Requested() snapshot.Snapshot {
 }
 
 func (c *Catalog) find(name string) snapshot.Snapshot {
-	candidates := c.Known
 	if name == controlplanev1.LatestSnapshot {
-		name = cmp.Or(c.Verified(), name)
-	} else {
-		// c.Known omits snapshots that were encrypted with an unknown token, because "latest" must never select such a snapshot.
-		// The user may still request one by name. So also search the control plane's snapshots annotation, which includes those
-		// snapshots.
-		recorded, _ := snapshot.RecordOf(c.ControlPlane)
-		candidates = slices.Concat(candidates, recorded)
+		if name = c.Verified(); name == "" {
+			latest, _ := c.latest()
+			return ptr.Deref(latest, snapshot.Snapshot{})
+		}
 	}
-	wanted := ptr.Deref(snapshot.Find(candidates, name), snapshot.Snapshot{})
-	if name != controlplanev1.LatestSnapshot {
-		wanted.Name = name
-	}
+	// c.Known omits snapshots that were encrypted with an unknown token. The user may still request one by name, so also search the
+	// control plane's snapshots annotation, which includes those snapshots.
+	recorded, _ := snapshot.RecordOf(c.ControlPlane)
+	wanted := ptr.Deref(snapshot.Find(slices.Concat(c.Known, recorded), name), snapshot.Snapshot{})
+	wanted.Name = name
 	return wanted
 }
 
@@ -86,9 +83,9 @@ func (c *Catalog) CheckRequest() *refusal.Error {
 	case c.ControlPlane.Spec.Restore.RequestedAt.After(c.Now.Add(maxClockSkew)):
 		return refusal.New(UnavailableReason, "spec.restore.requestedAt is in the future. Set it to the current time")
 	case wanted.Name == "":
-		return refusal.New(UnavailableReason, `Cannot resolve "latest": no snapshot in a bucket is known. `+
-			"The operator considers only the S3 snapshots that this cluster's servers have reported. "+
-			"Set spec.restore.snapshot to the name of a snapshot, or to the path of a file on the new server")
+		_, uncertain := c.latest()
+		return cmp.Or(uncertain, refusal.New(UnavailableReason, `Cannot resolve "latest": no snapshot in a bucket is known. `+
+			"Set spec.restore.snapshot to the name of a snapshot, or to the path of a file on the new server"))
 	case !path.IsAbs(wanted.Name) && !c.HasBucket():
 		return refusal.New(UnavailableReason, "No bucket is configured. Set spec.kthreesConfigSpec.serverConfig.etcdSnapshots.s3 to the bucket that has the snapshot")
 	case !path.IsAbs(wanted.Name) && strings.HasPrefix(wanted.Location, "file:"):

@@ -62,6 +62,9 @@ type Cluster interface {
 	// Snapshots lists the cluster's etcd snapshots in the storage locations that the control plane's spec configures.
 	Snapshots(ctx context.Context, controlPlane *controlplanev1.KThreesControlPlane) ([]snapshot.Snapshot, error)
 
+	// NewestSnapshot searches the cluster's bucket, as [snapshot.Search.Newest] does. It needs no server.
+	NewestSnapshot(ctx context.Context, search snapshot.Search) (*snapshot.Snapshot, error)
+
 	// DeleteEtcdProxy deletes the etcd proxy that the servers of cluster-api-k3s deploy, if it exists.
 	DeleteEtcdProxy(ctx context.Context) error
 }

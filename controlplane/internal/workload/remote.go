@@ -187,6 +187,12 @@ func (r *Remote) Snapshots(ctx context.Context, controlPlane *controlplanev1.KTh
 	return listed, err
 }
 
+// NewestSnapshot implements [Cluster].
+func (*Remote) NewestSnapshot(ctx context.Context, search snapshot.Search) (*snapshot.Snapshot, error) {
+	search.RefuseLocal = true
+	return search.Newest(ctx)
+}
+
 // etcdProxyKinds are the kinds of the etcd proxy's objects: the Addon in which K3s tracks the manifest, and its DaemonSet.
 var etcdProxyKinds = []schema.GroupVersionKind{
 	{Group: "k3s.cattle.io", Version: "v1", Kind: "Addon"},

@@ -297,7 +297,8 @@ func restoreRecords(ctx context.Context, m *target.Management, object *unstructu
 	}
 	cp := s.Fields()
 	names := []string{
-		controlplanev1.InitializedAnnotation, controlplanev1.SnapshotsAnnotation, controlplanev1.SnapshotFolderAnnotation, controlplanev1.TokenRotationAnnotation,
+		controlplanev1.InitializedAnnotation, controlplanev1.SnapshotsAnnotation, controlplanev1.SnapshotFolderAnnotation, controlplanev1.EmptiedAnnotation,
+		controlplanev1.TokenRotationAnnotation,
 	}
 	// The operator removes the record of an update that has ended. If the control plane has kept its records, do not revive it.
 	if !metav1.HasAnnotation(*cp.Meta, controlplanev1.RecordsRevisionAnnotation) {

@@ -66,7 +66,7 @@ func confirmRestore(ctx context.Context, c *cli.Env, cmd *cobra.Command, f *rest
 
 // describeSnapshot returns the name and age of the snapshot that --from selects, followed by remarks on its restore.
 func describeSnapshot(ctx context.Context, s *target.Scope, f *restoreFlags, now time.Time) (string, error) {
-	wanted, err := snapshotOf(ctx, s, f.from)
+	wanted, err := f.sourceOf(ctx, s)
 	if err != nil {
 		return "", err
 	}
@@ -74,13 +74,16 @@ func describeSnapshot(ctx context.Context, s *target.Scope, f *restoreFlags, now
 	if !wanted.Created.IsZero() {
 		taken = fmt.Sprintf(" of %s (%s ago)", wanted.Created.UTC().Format(time.RFC3339), duration.HumanDuration(now.Sub(wanted.Created.Time)))
 	}
+	if wanted.searchErr != nil {
+		taken += fmt.Sprintf(", or a newer one that the operator finds (this computer cannot check: %v)", wanted.searchErr)
+	}
 	if last := lastRestore(s, f); last.Status == metav1.ConditionTrue {
 		taken += fmt.Sprintf("; an identical restore already finished %s ago", duration.HumanDuration(now.Sub(last.LastTransitionTime.Time)))
 	}
 	if !f.discard && conditions.IsTrue(s.KThrees(), controlplanev1.AvailableCondition) {
 		taken += "; the control plane was recently available. If it is still reachable, the operator will refuse the restore unless you add --discard-current-data"
 	}
-	return "snapshot " + output.OneLine(wanted.Name) + taken + restoreEffectOnTokens(s, wanted), nil
+	return "snapshot " + output.OneLine(wanted.Name) + taken + restoreEffectOnTokens(s, wanted.Snapshot), nil
 }
 
 // restoreEffectOnTokens returns a remark if the restore causes a token rotation, and otherwise "".

@@ -42,11 +42,14 @@ type restoreFlags struct {
 	// --all and --selector select several clusters, and are used instead of a NAME argument.
 	all, allNamespaces bool
 	selector           string
+
+	// sources holds the results of [restoreFlags.sourceOf] by Cluster.
+	sources map[client.ObjectKey]source
 }
 
 // Command returns the command "restore".
 func Command(c *cli.Env) *cobra.Command {
-	f := &restoreFlags{}
+	f := &restoreFlags{sources: map[client.ObjectKey]source{}}
 	var cmd *cobra.Command
 	cmd = c.ControlPlaneCommand("restore", "Restore one or more clusters from etcd snapshots",
 		`Restore the cluster's data from an etcd snapshot. The command sets spec.restore after a confirmation prompt, and the operator
@@ -115,7 +118,8 @@ func restoreSnapshots(ctx context.Context, c *cli.Env, cmd *cobra.Command, f *re
 			failed = errors.Join(failed, target.NotApplicable(s.Cluster, hostedRestore))
 			continue
 		}
-		last, err := lastRestore(s, f), checkRestore(ctx, s, f.from)
+		err := checkRestore(ctx, s, f)
+		last := lastRestore(s, f)
 		switch {
 		case err != nil:
 			failed = errors.Join(failed, err)
@@ -178,38 +182,18 @@ func restoreSnapshots(ctx context.Context, c *cli.Env, cmd *cobra.Command, f *re
 }
 
 // checkRestore returns an error if a request to restore the snapshot would have no effect.
-func checkRestore(ctx context.Context, s *target.Scope, from string) error {
+func checkRestore(ctx context.Context, s *target.Scope, f *restoreFlags) error {
 	name := client.ObjectKeyFromObject(s.KThrees())
 	switch {
-	case from == "":
+	case f.from == "":
 		return errors.New("--from is missing: set it to a snapshot name or to latest")
 	case !s.KThrees().DeletionTimestamp.IsZero():
 		return fmt.Errorf("%s %s is being deleted", controlplanev1.KThreesControlPlaneKind, name)
 	case annotations.IsPaused(s.Cluster, s.KThrees()):
 		return fmt.Errorf("%s %s or its Cluster is paused, so the restore would not start: resume it first", controlplanev1.KThreesControlPlaneKind, name)
 	}
-	_, err := snapshotOf(ctx, s, from)
+	_, err := f.sourceOf(ctx, s)
 	return err
-}
-
-// snapshotOf returns the snapshot that --from refers to, looking it up in the snapshot list annotation on the control plane. For
-// a snapshot name that is not listed, it returns a Snapshot with only Name set.
-func snapshotOf(ctx context.Context, s *target.Scope, from string) (snapshot.Snapshot, error) {
-	known, err := snapshot.RecordOf(s.KThrees())
-	if err != nil {
-		return snapshot.Snapshot{}, fmt.Errorf("reading the recorded snapshots: %w", err)
-	}
-	if from == controlplanev1.LatestSnapshot {
-		known = snapshot.WithTokens(known, snapshot.TokenHashes(ctx, s.Client, client.ObjectKeyFromObject(s.Cluster)))
-	}
-	if taken := snapshot.Find(known, from); taken != nil {
-		return *taken, nil
-	}
-	if from == controlplanev1.LatestSnapshot {
-		return snapshot.Snapshot{}, fmt.Errorf("no S3 snapshot is recorded for Cluster %s: set --from to a snapshot name, or to the path of a file on the new server",
-			client.ObjectKeyFromObject(s.Cluster))
-	}
-	return snapshot.Snapshot{Name: from}, nil
 }
 
 // findUnavailable returns the clusters that match selector and whose control plane was initialized but is not available. It
@@ -276,7 +260,8 @@ func hasLostControlPlane(cluster *clusterv1.Cluster) bool {
 // restore was requested before. Otherwise it returns an empty condition.
 func lastRestore(s *target.Scope, f *restoreFlags) metav1.Condition {
 	last := &s.KThrees().Spec.Restore
-	if last.Snapshot != f.from || ptr.Deref(last.DiscardCurrentData, false) != f.discard || ptr.Deref(last.IgnoreTokenHash, false) != f.ignoreTokenHash {
+	sameSnapshot := last.Snapshot == f.from || last.Snapshot == f.sources[client.ObjectKeyFromObject(s.Cluster)].request
+	if !sameSnapshot || ptr.Deref(last.DiscardCurrentData, false) != f.discard || ptr.Deref(last.IgnoreTokenHash, false) != f.ignoreTokenHash {
 		return metav1.Condition{}
 	}
 	return ptr.Deref(conditions.Get(s.KThrees(), controlplanev1.RestoredCondition), metav1.Condition{})
@@ -285,7 +270,11 @@ func lastRestore(s *target.Scope, f *restoreFlags) metav1.Condition {
 // requestRestore sets spec.restore. It returns an error if a different restore was requested after the control plane was read,
 // because the user's confirmation did not cover overwriting that restore.
 func requestRestore(ctx context.Context, c *cli.Env, s *target.Scope, f *restoreFlags) error {
-	request := controlplanev1.RestoreSpec{Snapshot: f.from, RequestedAt: nextRequest(s, c.Now())}
+	wanted, err := f.sourceOf(ctx, s)
+	if err != nil {
+		return err
+	}
+	request := controlplanev1.RestoreSpec{Snapshot: wanted.request, RequestedAt: nextRequest(s, c.Now())}
 	if f.discard {
 		request.DiscardCurrentData = new(true)
 	}

@@ -1,0 +1,136 @@
+package etcdsnapshot
+
+import (
+	"context"
+	"crypto/tls"
+	"errors"
+	"fmt"
+	"iter"
+	"net"
+	"net/http"
+	"path"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/minio/minio-go/v7"
+
+	"github.com/capk3s/capk3s/pkg/k3s"
+)
+
+// maxObjects limits the memory for a list, whose length the owner of the endpoint decides.
+const maxObjects = 20_000
+
+// Object is a file in a bucket, with the metadata that K3s has uploaded with it. Those fields are empty for any other file.
+type Object struct {
+	Name, Location string
+	Created        time.Time
+	Size           int64
+
+	// Node is the server that saved the snapshot, and ClusterUID the UID of Namespace kube-system in it.
+	Node, ClusterUID, TokenHash string
+
+	key string
+}
+
+// Objects yields the files that are directly in the given folders of one bucket, newest first. Each costs a request, so stop early.
+// The sequence ends after an error, which never quotes a response. If refuseLocal is true, no loopback or link-local address is contacted.
+func Objects(ctx context.Context, folders []k3s.SnapshotBucket, refuseLocal bool) iter.Seq2[Object, error] {
+	return func(yield func(Object, error) bool) {
+		client, disconnect, err := connect(folders[0], func(transport *http.Transport) (http.RoundTripper, error) {
+			return guard(transport, folders[0], refuseLocal)
+		})
+		if err != nil {
+			yield(Object{}, err)
+			return
+		}
+		defer disconnect()
+		objects, err := list(ctx, client.Client, folders)
+		if err != nil {
+			yield(Object{}, err)
+			return
+		}
+		for _, object := range objects {
+			info, err := client.StatObject(ctx, folders[0].Bucket, object.key, minio.StatObjectOptions{})
+			if minio.ToErrorResponse(err).Code == minio.NoSuchKey {
+				continue // K3s has just pruned it.
+			}
+			if err != nil {
+				yield(Object{}, describe(err))
+				return
+			}
+			object.Node = info.UserMetadata["K3s-Node-Name"]
+			object.ClusterUID = info.UserMetadata["K3s-Cluster-Id"]
+			object.TokenHash = info.UserMetadata["K3s-Token-Hash"]
+			if !yield(object, nil) {
+				return
+			}
+		}
+	}
+}
+
+func list(ctx context.Context, client *minio.Client, folders []k3s.SnapshotBucket) (objects []Object, _ error) {
+	seen := 0
+	for _, folder := range folders {
+		prefix := ""
+		if folder.Folder != "" {
+			prefix = path.Clean(folder.Folder) + "/"
+		}
+		for info := range client.ListObjectsIter(ctx, folder.Bucket, minio.ListObjectsOptions{Prefix: prefix}) {
+			if info.Err != nil {
+				return nil, describe(info.Err)
+			}
+			if seen++; seen > maxObjects {
+				return nil, fmt.Errorf("the folder has more than %d entries", maxObjects)
+			}
+			const maxKeyLength = 1024
+			name := strings.TrimPrefix(info.Key, prefix)
+			if isFile := info.Size > 0 && !strings.Contains(name, "/"); isFile && len(info.Key) <= maxKeyLength {
+				objects = append(objects, Object{Name: name, Location: folder.Location(name), Created: createdAt(name, info.LastModified), Size: info.Size, key: info.Key})
+			}
+		}
+	}
+	// The iterator ends without an error if the context does.
+	if err := ctx.Err(); err != nil {
+		return nil, describe(err)
+	}
+	slices.SortStableFunc(objects, func(a, b Object) int { return b.Created.Compare(a.Created) })
+	return objects, nil
+}
+
+// createdAt returns the time in a snapshot's name, as K3s does. The time of the upload changes when a bucket is copied.
+func createdAt(name string, uploaded time.Time) time.Time {
+	name = strings.TrimSuffix(name, ".zip")
+	// With 34 bits, the year has four digits, which JSON requires.
+	seconds, err := strconv.ParseUint(name[strings.LastIndexByte(name, '-')+1:], 10, 34)
+	if err != nil {
+		return uploaded.Truncate(time.Second)
+	}
+	return time.Unix(int64(seconds), 0) //nolint:gosec // It has only 34 bits.
+}
+
+var errorCode = regexp.MustCompile(`^[A-Za-z]{1,40}$`)
+
+// describe returns an error that quotes nothing from the peer, which may not be an S3 service.
+func describe(err error) error {
+	response := minio.ToErrorResponse(err)
+	dial, _ := errors.AsType[*net.OpError](err)
+	_, untrusted := errors.AsType[*tls.CertificateVerificationError](err)
+	switch {
+	case errors.Is(err, errLocal):
+		return errLocal
+	case errors.Is(err, context.DeadlineExceeded):
+		return errors.New("the endpoint did not respond in time")
+	case errors.Is(err, context.Canceled):
+		return context.Canceled
+	case untrusted:
+		return errors.New("the endpoint's certificate is not trusted")
+	case dial != nil && (dial.Op == "dial" || dial.Op == "proxyconnect"):
+		return errors.New("the endpoint is unreachable")
+	case errorCode.MatchString(response.Code):
+		return fmt.Errorf("the endpoint responded with status %d (%s)", response.StatusCode, response.Code)
+	}
+	return errors.New("the endpoint did not respond like an S3 service")
+}

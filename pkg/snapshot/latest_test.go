@@ -1,0 +1,70 @@
+package snapshot
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/test/fakebucket"
+)
+
+func TestSearch_FindsTheNewestSnapshotOfTheClustersData(t *testing.T) {
+	type objects = []fakebucket.Object
+	object := func(key, uid, hash string) fakebucket.Object {
+		return fakebucket.Object{Key: key, ClusterUID: uid, TokenHash: hash}
+	}
+	own := object("own/b-200", "real", "ours")
+	for name, tc := range map[string]struct {
+		uid     types.UID
+		objects objects
+		want    string
+		err     error
+	}{
+		"by the time in its name":         {"real", objects{object("own/z-100", "real", "ours"), own, object("own/a-300.zip", "real", "ours")}, "own/a-300.zip", nil},
+		"not of the emptied cluster":      {"real", objects{own, object("own/c-300", "emptied", "ours")}, "own/b-200", nil},
+		"at the top level":                {"real", objects{own, object("c-300", "real", "ours"), object("d-400", "different", "theirs")}, "c-300", nil},
+		"not in a different folder":       {"real", objects{own, object("own2/c-300", "real", "ours"), object("own/sub/c-300", "real", "ours")}, "own/b-200", nil},
+		"not a file of the user":          {"real", objects{own, object("own/notes-300", "", "")}, "own/b-200", nil},
+		"not a skipped one":               {"real", objects{own, object("own/mislabeled-300", "real", "ours")}, "own/b-200", nil},
+		"even with a newer token":         {"real", objects{own, object("own/c-300", "real", "newer")}, "own/c-300", nil},
+		"by its token in a new cluster":   {"", objects{own, object("own/c-300", "different", "theirs")}, "own/b-200", nil},
+		"not among two with one token":    {"", objects{own, object("own/c-300", "emptied", "ours")}, "", ErrSeveralClusters},
+		"none if all belong to the other": {"real", objects{object("own/c-300", "different", "theirs")}, "", nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			topLevel := fakebucket.Start(t, tc.objects...)
+			folder := topLevel
+			folder.Folder = "own"
+			newest, err := Search{
+				Folders: []k3s.SnapshotBucket{folder, topLevel}, ClusterUID: tc.uid, TokenHashes: []string{"ours"},
+				Skip: func(s Snapshot) bool { return s.Name == "mislabeled-300" },
+			}.Newest(t.Context())
+			require.ErrorIs(t, err, tc.err)
+			require.Equal(t, tc.want != "", newest != nil)
+			if newest != nil {
+				assert.Equal(t, "s3://bucket/"+tc.want, newest.Location)
+			}
+		})
+	}
+}
+
+func TestSearch_ReportsWhyItCannotListTheBucket(t *testing.T) {
+	bucket := fakebucket.Start(t)
+	_, err := Search{Folders: []k3s.SnapshotBucket{bucket}, RefuseLocal: true}.Newest(t.Context())
+	require.ErrorContains(t, err, "does not connect to loopback")
+
+	other := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { http.Error(w, "internal page", http.StatusTeapot) }))
+	defer other.Close()
+	bucket.Endpoint = other.Listener.Addr().String()
+	_, err = Search{Folders: []k3s.SnapshotBucket{bucket}}.Newest(t.Context())
+	require.EqualError(t, err, "listing bucket bucket: the endpoint did not respond like an S3 service")
+
+	bucket.AccessKey = ""
+	_, err = Search{Folders: []k3s.SnapshotBucket{bucket}}.Newest(t.Context())
+	require.ErrorContains(t, err, "only the servers have credentials")
+}
