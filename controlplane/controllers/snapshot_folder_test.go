@@ -6,11 +6,15 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/rendered"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/internal/operation/inplace"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/snapshot"
 )
@@ -48,10 +52,10 @@ func TestReconcile_GivesANewClusterItsOwnFolderAndRecordsIt(t *testing.T) {
 	f.run(t, 3)
 	folder := snapshot.FolderOf(f.controlPlane)
 	require.Regexp(t, "^"+f.cluster.Namespace+"/c1-[0-9a-f]{8}$", folder)
-	machines := f.listMachines(t)
-	require.Len(t, machines, 1)
+	servers := f.listMachines(t)
+	require.Len(t, servers, 1)
 	config := &bootstrapv1.KThreesConfig{}
-	require.NoError(t, env.Client.Get(t.Context(), client.ObjectKeyFromObject(&machines[0]), config))
+	require.NoError(t, env.Client.Get(t.Context(), client.ObjectKeyFromObject(&servers[0]), config))
 	defaults, err := k3s.SnapshotDefaultsOf(config)
 	require.NoError(t, err)
 	assert.Equal(t, k3s.SnapshotDefaults{Folder: folder, Retention: 15}, defaults)
@@ -92,6 +96,11 @@ func TestSnapshotDefaults_OutdateNoMachine(t *testing.T) {
 	assert.Empty(t, s.outdated(), "after the upgrade of the operator")
 	assert.Contains(t, snapshotsCondition(s).Message, "Machine m0 uploads to the top level")
 
+	s.ControlPlane.Spec.KThreesConfigSpec.ServerConfig.ExtraConfig = bootstrapv1.ExtraConfig{"etcd-s3-folder": {Raw: []byte(`""`)}}
+	assert.Empty(t, s.outdated(), "the user keeps the top level")
+	assert.Empty(t, snapshot.FolderOf(s.ControlPlane))
+	assert.NotEqual(t, controlplanev1.SnapshotRetentionDiffersReason, snapshotsCondition(s).Reason)
+
 	s = withOwnFolder(t, testScope(3))
 	assert.Empty(t, s.outdated())
 	assert.NotEqual(t, controlplanev1.SnapshotRetentionDiffersReason, snapshotsCondition(s).Reason)
@@ -122,8 +131,12 @@ func TestNewUpdate_SwitchesAServerToItsOwnFolder(t *testing.T) {
 	require.NoError(t, err)
 	assert.YAMLEq(t, "{etcd-s3: true, etcd-s3-bucket: snapshots, etcd-s3-retention: 15, etcd-s3-folder: "+snapshot.FolderOf(s.ControlPlane)+"}", string(files[0].Content))
 
-	s = withOwnFolder(t, inPlaceScope(3))
-	assert.Nil(t, s.newUpdate(s.Machines["m0"]).Settings, "the server already has the defaults")
+	scheme := runtime.NewScheme()
+	require.NoError(t, bootstrapv1.AddToScheme(scheme))
+	writer := &machines.Writer{Desired: *s.desired(), Client: fake.NewClientBuilder().WithScheme(scheme).WithObjects(s.Configs["m0"]).Build()}
+	require.NoError(t, writer.Commit(t.Context(), s.Machines["m0"], inplace.Record{ID: "a", Version: testVersion, Settings: settings}))
+	require.NoError(t, writer.Client.Get(t.Context(), client.ObjectKeyFromObject(s.Configs["m0"]), s.Configs["m0"]))
+	assert.Nil(t, s.newUpdate(s.Machines["m0"]).Settings, "the server has the defaults after the update")
 }
 
 func TestReadSnapshots_KeepsThoseFromBeforeTheOwnFolder(t *testing.T) {

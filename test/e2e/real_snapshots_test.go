@@ -27,7 +27,7 @@ func (s *dockerSuite) testSnapshots(t *testing.T) {
 }
 
 func (s *dockerSuite) testSharedBucket(t *testing.T) {
-	store, err := here.StartS3(t.Context(), 9002, true)
+	store, err := here.StartS3(t.Context(), 9003, true)
 	require.NoError(t, err)
 	t.Cleanup(store.Stop)
 	want := clusterSpec{Servers: 1, Version: s.current}

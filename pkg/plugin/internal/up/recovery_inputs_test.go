@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"net/url"
 	"os"
-	"path"
 	"strings"
 	"testing"
 	"time"
@@ -20,6 +20,8 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/pkg/certs"
+	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/snapshot"
 	"github.com/capk3s/capk3s/pkg/token"
 	"github.com/capk3s/capk3s/test/envtest"
 	"github.com/capk3s/capk3s/test/snapshotfile"
@@ -148,7 +150,7 @@ func TestUp_ChecksASnapshotInTheBucketOrSaysThatItCannot(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, 1)
 	bucket := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if file := s.path("bucket/" + path.Base(r.URL.Path)); fileExists(file) {
+		if file := s.path("bucket/" + url.PathEscape(r.URL.Path)); fileExists(file) {
 			http.ServeFile(w, r, file)
 			return
 		}
@@ -161,14 +163,18 @@ func TestUp_ChecksASnapshotInTheBucketOrSaysThatItCannot(t *testing.T) {
 		pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: bucket.Certificate().Raw}))
 	flag := s.editManifest("    serverConfig:\n", settings, "---\napiVersion: controlplane", secret+"---\napiVersion: controlplane")
 	require.Contains(t, s.up(flag+"--servers pi1"), "uploaded to the bucket")
-	s.write("bucket/foreign", snapshotfile.Save(t, false, s.bootstrapData("different", true)))
-	s.write("bucket/upgraded", s.snapshot(snapshotfile.Node(t, "pi1", "v1.36.6+k3s1", true)))
+	folder := snapshot.FolderOf(s.controlPlane())
+	require.Regexp(t, "/lab-[0-9a-f]{8}$", folder)
+	assert.Contains(t, s.hosts[0].Read(k3s.ConfigPath), fmt.Sprintf("etcd-s3-folder: %q\netcd-s3-retention: 15\n", folder))
+	// The first snapshot is from before the cluster had its own folder.
+	s.write("bucket/"+url.PathEscape("/snapshots/foreign"), snapshotfile.Save(t, false, s.bootstrapData("different", true)))
+	s.write("bucket/"+url.PathEscape("/snapshots/"+folder+"/upgraded"), s.snapshot(snapshotfile.Node(t, "pi1", "v1.36.6+k3s1", true)))
 	s.running.Store(false)
 
 	// The upload of this snapshot has failed.
 	local := fmt.Sprint("etcd-snapshot-pi1-43884d-", time.Now().Add(time.Hour).Unix())
 	s.hosts[0].Write(taskhost.DataDir+"/server/db/snapshots/"+local, "the only copy")
-	assert.Contains(t, s.refuse("--erase-hosts --snapshot "+local), "no snapshot s3://snapshots/"+local)
+	assert.Contains(t, s.refuse("--erase-hosts --snapshot "+local), "no snapshot s3://snapshots/"+folder+"/"+local)
 	assert.Contains(t, s.refuse("--erase-hosts --snapshot foreign"), "not saved with the token")
 	assert.Contains(t, s.attempt("--snapshot upgraded"), "Installing K3s v1.36.6+k3s1")
 
