@@ -4,6 +4,7 @@ package environment
 
 import (
 	"context"
+	"debug/elf"
 	"errors"
 	"fmt"
 	"io"
@@ -37,10 +38,34 @@ var (
 				return nil, err
 			}
 			entries = append(entries, cri.Entry{Name: "bin/" + binary.name, Source: path})
+			loader, err := loaderOf(path)
+			if err != nil {
+				return nil, fmt.Errorf("reading %s: %w", path, err)
+			}
+			if loader != "" && !slices.ContainsFunc(entries, func(e cri.Entry) bool { return e.Source == loader }) {
+				entries = append(entries, cri.Entry{Name: strings.TrimPrefix(loader, "/"), Source: loader})
+			}
 		}
 		return cri.NewLayer(entries...)
 	})
 )
+
+// loaderOf returns the path of a binary's dynamic loader, or "" if it has none. conda-forge's Kubernetes needs no library, but it is
+// position-independent, so it does not start in an image without the loader.
+func loaderOf(binary string) (string, error) {
+	file, err := elf.Open(binary)
+	if err != nil {
+		return "", err
+	}
+	defer file.Close()
+	for _, segment := range file.Progs {
+		if segment.Type == elf.PT_INTERP {
+			path, err := io.ReadAll(segment.Open())
+			return strings.TrimRight(string(path), "\x00"), err
+		}
+	}
+	return "", nil
+}
 
 // Publish gives the node the image docker.io/rancher/k3s of a version, such as v1.36.3+k3s1. It is idempotent and safe for
 // concurrent use. A pod with any other version fails to pull its image. The image has the K3s of the management cluster's
