@@ -38,3 +38,6 @@ releaseSeries:
 - major: 0
   minor: 10
   contract: v1beta2
+- major: 0
+  minor: 11
+  contract: v1beta2

@@ -27,6 +27,7 @@ func All() []Release {
 		{Version: "v0.7.0", Commit: "9f579475662ff55e11494c5b4b7b6c0fbdc1e883", APIVersion: "v1beta4"},
 		{Version: "v0.8.0", Commit: "d2801b492eca9b81100d82ea1268d583ba8fd382", APIVersion: "v1beta4"},
 		{Version: "v0.9.0", Commit: "f3d6773c45865e6feaaa50715bcb3fd29cd4c67e", APIVersion: "v1beta4"},
+		{Version: "v0.10.0", Commit: "a8e18ed9688e6474df87a7aebe5be8d2efb12663", APIVersion: "v1beta4"},
 	}
 }
 
