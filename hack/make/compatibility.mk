@@ -1,7 +1,7 @@
-# Records earlier releases for the compatibility tests, which test-repository runs; see hack/release/README.md.
+# Records the latest release for the compatibility tests, which test-repository runs; see hack/release/README.md.
 
 ##@ Release
 
-.PHONY: record-releases
-record-releases: ## Build every release, and record its flags, commands and file names for test/compatibility (RELEASE= selects one)
-	go run ./test/compatibility/cmd/record --release=$(RELEASE)
+.PHONY: record-release
+record-release: ## Build the latest release, and record its flags, commands and file names for test/compatibility
+	go run ./test/compatibility/cmd/record

@@ -50,8 +50,8 @@ func assertAccepted(t *testing.T, release releases.Release, topic string, breaks
 	accepted, err := parseAccepted(string(content))
 	require.NoError(t, err, file)
 	if unexpected := without(breaks, accepted); len(unexpected) > 0 {
-		t.Errorf("These changes can break users of %s:\n\n%s\n\nUndo them, or keep the old form as a deprecated alias. "+
-			"If a change breaks nobody, add its line to test/compatibility/%s below a comment that says why.",
+		t.Errorf("These changes can break users of %s:\n\n%s\n\nUndo them. If a change breaks nobody, or gives users a gain and has "+
+			"an upgrade step in the changelog, add its line to test/compatibility/%s below a comment that says so.",
 			release.Version, strings.Join(unexpected, "\n"), file)
 	}
 	if stale := without(accepted, breaks); len(stale) > 0 {

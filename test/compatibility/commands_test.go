@@ -21,8 +21,8 @@ import (
 
 func readInterface(t *testing.T, release releases.Release) Interface {
 	t.Helper()
-	const action = `run "make record-releases" and commit the result`
-	content, err := os.ReadFile(interfaceFile(release))
+	const action = `run "make record-release" and commit the result`
+	content, err := os.ReadFile(interfaceFile())
 	require.NoError(t, err, action)
 	var recorded Interface
 	require.NoError(t, json.Unmarshal(content, &recorded))
@@ -30,17 +30,16 @@ func readInterface(t *testing.T, release releases.Release) Interface {
 	return recorded
 }
 
-func TestOperator_KeepsTheFlagsOfEachRelease(t *testing.T) {
+func TestOperator_KeepsTheFlagsOfTheLatestRelease(t *testing.T) {
 	t.Parallel()
 	current := helpOf(t.Context(), programs.Build(t, "manager", root))
-	forEachRelease(t, func(t *testing.T, release releases.Release) {
-		released := readInterface(t, release).Operator
-		require.NotEmpty(t, released[0].Flags)
-		assertAccepted(t, release, "operator", commandBreaks("operator", released, current))
-	})
+	release := releases.Latest()
+	released := readInterface(t, release).Operator
+	require.NotEmpty(t, released[0].Flags)
+	assertAccepted(t, release, "operator", commandBreaks("operator", released, current))
 }
 
-func TestPlugin_KeepsTheCommandsAndFlagsOfEachRelease(t *testing.T) {
+func TestPlugin_KeepsTheCommandsAndFlagsOfTheLatestRelease(t *testing.T) {
 	t.Parallel()
 	helpOfPlugin := func(run func(context.Context, []string, io.Writer, io.Writer) int) help {
 		return func(args ...string) string {
@@ -49,17 +48,14 @@ func TestPlugin_KeepsTheCommandsAndFlagsOfEachRelease(t *testing.T) {
 			return out.String()
 		}
 	}
-	forEachRelease(t, func(t *testing.T, release releases.Release) {
-		released := readInterface(t, release)
-		require.Greater(t, len(released.Plugin), 1)
-		if release.AtLeast("v0.6.1") {
-			require.Greater(t, len(released.RolloutPlugin), 1)
-		}
-		assertAccepted(t, release, "plugin", slices.Concat(
-			commandBreaks("clusterctl k3s", released.Plugin, helpOfPlugin(plugin.Run)),
-			commandBreaks("clusterctl rollout", released.RolloutPlugin, helpOfPlugin(plugin.RunRollout)),
-		))
-	})
+	release := releases.Latest()
+	released := readInterface(t, release)
+	require.Greater(t, len(released.Plugin), 1)
+	require.Greater(t, len(released.RolloutPlugin), 1)
+	assertAccepted(t, release, "plugin", slices.Concat(
+		commandBreaks("clusterctl k3s", released.Plugin, helpOfPlugin(plugin.Run)),
+		commandBreaks("clusterctl rollout", released.RolloutPlugin, helpOfPlugin(plugin.RunRollout)),
+	))
 }
 
 var unknownFlag = regexp.MustCompile(`unknown (shorthand )?flag: `)

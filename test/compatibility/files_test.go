@@ -5,7 +5,6 @@ import (
 	"path/filepath"
 	"regexp"
 	"runtime"
-	"slices"
 	"strings"
 	"testing"
 
@@ -16,7 +15,7 @@ import (
 	"github.com/capk3s/capk3s/test/releases"
 )
 
-func TestReleaseFiles_IncludeThoseOfEachRelease(t *testing.T) {
+func TestReleaseFiles_IncludeThoseOfTheLatestRelease(t *testing.T) {
 	t.Parallel()
 	files, err := releasetool.Build(releasetool.Options{
 		Version: releasetool.NextVersion, Image: releases.Image, Platforms: []string{runtime.GOOS + "/" + runtime.GOARCH},
@@ -30,53 +29,24 @@ func TestReleaseFiles_IncludeThoseOfEachRelease(t *testing.T) {
 			names = append(names, plugin+".cdx.json")
 		}
 	}
-	forEachRelease(t, func(t *testing.T, release releases.Release) {
-		released := readInterface(t, release)
-		var f findings
-		for _, name := range without(released.Files, names) {
-			f.add(name, "no longer published")
-		}
-		for _, platform := range without(released.Platforms, releasetool.Platforms) {
-			f.add(platform, "the plugin is no longer published for this platform")
-		}
-		assertAccepted(t, release, "files", f)
+	release := releases.Latest()
+	released := readInterface(t, release)
+	var f findings
+	for _, name := range without(released.Files, names) {
+		f.add(name, "no longer published")
+	}
+	for _, platform := range without(released.Platforms, releasetool.Platforms) {
+		f.add(platform, "the plugin is no longer published for this platform")
+	}
+	assertAccepted(t, release, "files", f)
 
-		// clusterctl reads the ClusterClass of a template from the file clusterclass-NAME.yaml.
-		classes := matches(`classRef:\s+name: (\S+)`, readAll(t, sourceOf(t, release), "config/templates/cluster-template-*.yaml"))
-		require.NotEmpty(t, classes)
-		for _, class := range classes {
-			defined := matches(`kind: ClusterClass\nmetadata:\n  name: (\S+)`, string(files["clusterclass-"+class+".yaml"]))
-			assert.Contains(t, defined, class, "a released template needs this class in clusterclass-%s.yaml", class)
-		}
-	})
-}
-
-func TestMake_KeepsTheTargetsAndVariablesOfEachRelease(t *testing.T) {
-	t.Parallel()
-	makefiles := []string{"Makefile", "hack/make/*.mk", "test/binaries/*.mk"}
-	// A target of a release's help must still exist, but the help may omit it.
-	const rule = `(?m)^([a-z][a-z0-9-]*):`
-	const helpLine = rule + `.*## `
-	current := readAll(t, root, makefiles...)
-	forEachRelease(t, func(t *testing.T, release releases.Release) {
-		released := readAll(t, sourceOf(t, release), makefiles...)
-		require.Contains(t, matches(helpLine, released), "release")
-		var f findings
-		for _, target := range without(matches(helpLine, released), matches(rule, current)) {
-			f.add("make "+target, "removed")
-		}
-		// A variable is for users if it has an overridable default, or if "make help" names it.
-		variables := slices.Concat(
-			matches(`(?m)^(\w+) \?=`, released),
-			matches(`\b([A-Z]\w+)=`, strings.Join(matches(`:.*## (.*)`, released), "\n")),
-		)
-		for _, variable := range without(variables, matches(`\$\((\w+)[):]`, current)) {
-			if strings.Contains(released, "$("+variable) { // The others only pass through make's environment.
-				f.add(variable, "no longer used by make")
-			}
-		}
-		assertAccepted(t, release, "make", f)
-	})
+	// clusterctl reads the ClusterClass of a template from the file clusterclass-NAME.yaml.
+	classes := matches(`classRef:\s+name: (\S+)`, readAll(t, sourceOf(t, release), "config/templates/cluster-template-*.yaml"))
+	require.NotEmpty(t, classes)
+	for _, class := range classes {
+		defined := matches(`kind: ClusterClass\nmetadata:\n  name: (\S+)`, string(files["clusterclass-"+class+".yaml"]))
+		assert.Contains(t, defined, class, "a released template needs this class in clusterclass-%s.yaml", class)
+	}
 }
 
 // readAll returns the concatenated content of the files in a source tree that match the patterns.

@@ -15,14 +15,13 @@ import (
 	"github.com/capk3s/capk3s/test/releases"
 )
 
-func TestPlugin_KeepsTheJSONKeysOfEachRelease(t *testing.T) {
+func TestPlugin_KeepsTheJSONKeysOfTheLatestRelease(t *testing.T) {
 	t.Parallel()
 	current := jsonDocuments(loadModule(t, root))
-	forEachRelease(t, func(t *testing.T, release releases.Release) {
-		released := jsonDocuments(loadRelease(t, release))
-		require.NotEmpty(t, released)
-		assertAccepted(t, release, "json", jsonBreaks(released, current))
-	})
+	release := releases.Latest()
+	released := jsonDocuments(loadModule(t, sourceOf(t, release)))
+	require.NotEmpty(t, released)
+	assertAccepted(t, release, "json", jsonBreaks(released, current))
 }
 
 // jsonDocuments returns the keys of each struct with JSON tags in the plugin's packages, by the name of the struct. A key

@@ -21,10 +21,9 @@ type Interface struct {
 	// Commit is the commit that the binaries were built from.
 	Commit string `json:"commit"`
 
-	Operator []Command `json:"operator"`
-	Plugin   []Command `json:"plugin"`
-	// RolloutPlugin is empty if the release has no clusterctl-rollout.
-	RolloutPlugin []Command `json:"rolloutPlugin,omitempty"`
+	Operator      []Command `json:"operator"`
+	Plugin        []Command `json:"plugin"`
+	RolloutPlugin []Command `json:"rolloutPlugin"`
 
 	// Files are the names of the release files, with OS-ARCH in place of a platform.
 	Files []string `json:"files"`
@@ -32,8 +31,8 @@ type Interface struct {
 	Platforms []string `json:"platforms"`
 }
 
-func interfaceFile(release releases.Release) string {
-	return filepath.Join(checkout.Root(), "test", "compatibility", "testdata", release.Version, "interface.json")
+func interfaceFile() string {
+	return filepath.Join(checkout.Root(), "test", "compatibility", "testdata", "interface.json")
 }
 
 // withoutPlatform replaces this platform in the name of a release file.
@@ -49,9 +48,7 @@ func Record(ctx context.Context, release releases.Release) error {
 	}
 	recorded := Interface{
 		Commit: release.Commit, Operator: helpOf(ctx, build.Operator).commands(), Plugin: helpOf(ctx, build.Plugin).commands(),
-	}
-	if build.RolloutPlugin != "" {
-		recorded.RolloutPlugin = helpOf(ctx, build.RolloutPlugin).commands()
+		RolloutPlugin: helpOf(ctx, build.RolloutPlugin).commands(),
 	}
 	if recorded.Platforms, err = pluginPlatforms(ctx, build.SourceDir); err != nil {
 		return err
@@ -67,10 +64,7 @@ func Record(ctx context.Context, release releases.Release) error {
 	if err != nil {
 		return fmt.Errorf("encoding the interface: %w", err)
 	}
-	if err := os.MkdirAll(filepath.Dir(interfaceFile(release)), 0o755); err != nil {
-		return fmt.Errorf("creating the directory of the release: %w", err)
-	}
-	return os.WriteFile(interfaceFile(release), append(content, '\n'), 0o644)
+	return os.WriteFile(interfaceFile(), append(content, '\n'), 0o644)
 }
 
 // pluginPlatforms returns the default of the flag --plugin-platforms of the release tool in a source tree.

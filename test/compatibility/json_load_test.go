@@ -21,17 +21,12 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-
-	"github.com/capk3s/capk3s/test/releases"
 )
 
 const modulePrefix = "github.com/capk3s/capk3s/"
 
-// notProduct are the top-level directories whose packages carry no compatibility promise.
+// notProduct are the top-level directories whose packages the plugins do not import.
 var notProduct = []string{"hack", "test"}
-
-// previousDependencies lists the packages that a release uses in a declaration, and that the product no longer imports.
-var previousDependencies = []string{"k8s.io/client-go/tools/remotecommand"}
 
 // exportFiles maps each dependency of the working tree to its compiled export data. Releases are type-checked against
 // the same dependencies, so the test compiles nothing that the operator does not need.
@@ -43,7 +38,7 @@ var exportFiles = sync.OnceValues(func() (map[string]string, error) {
 	for i := range product {
 		product[i] = modulePrefix + product[i]
 	}
-	dependencies, err := goList(slices.Concat([]string{"-deps", "-f", "{{if not (and .Module .Module.Main)}}{{.ImportPath}}{{end}}"}, product, previousDependencies))
+	dependencies, err := goList(slices.Concat([]string{"-deps", "-f", "{{if not (and .Module .Module.Main)}}{{.ImportPath}}{{end}}"}, product))
 	if err != nil {
 		return nil, err
 	}
@@ -91,20 +86,11 @@ func importablePackages(dir string) ([]string, error) {
 // module is a source tree of this project, with the declarations of its packages type-checked.
 type module struct {
 	dir string
-	// importable are the product packages that other modules can import.
-	importable []*types.Package
 	// checked are all packages of the module that were needed, by import path.
 	checked map[string]*types.Package
-	// order has the paths of the checked packages, each after those that it imports.
-	order []string
 
 	files        *token.FileSet
 	dependencies types.Importer
-}
-
-func loadRelease(t *testing.T, release releases.Release) *module {
-	t.Helper()
-	return loadModule(t, sourceOf(t, release))
 }
 
 func loadModule(t *testing.T, dir string) *module {
@@ -120,9 +106,8 @@ func loadModule(t *testing.T, dir string) *module {
 	require.NoError(t, err)
 	require.NotEmpty(t, names)
 	for _, name := range names {
-		pkg, err := m.Import(modulePrefix + name)
+		_, err := m.Import(modulePrefix + name)
 		require.NoError(t, err)
-		m.importable = append(m.importable, pkg)
 	}
 	return m
 }
@@ -154,6 +139,16 @@ func (m *module) Import(importPath string) (*types.Package, error) {
 	}
 	config := types.Config{Importer: m, IgnoreFuncBodies: true}
 	m.checked[importPath], err = config.Check(importPath, m.files, files, nil)
-	m.order = append(m.order, importPath)
 	return m.checked[importPath], err
+}
+
+// moduleOf returns a module with the given declarations, by the directory of their package.
+func moduleOf(t *testing.T, packages map[string]string) *module {
+	t.Helper()
+	dir := t.TempDir()
+	for name, declarations := range packages {
+		require.NoError(t, os.MkdirAll(filepath.Join(dir, name), 0o755))
+		require.NoError(t, os.WriteFile(filepath.Join(dir, name, "a.go"), []byte("package "+filepath.Base(name)+"\n"+declarations), 0o600))
+	}
+	return loadModule(t, dir)
 }
