@@ -12,9 +12,9 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
-	"github.com/capk3s/capk3s/bootstrap/internal/existinghost"
 	"github.com/capk3s/capk3s/bootstrap/internal/nodeconfig"
 	"github.com/capk3s/capk3s/bootstrap/internal/userdata"
+	"github.com/capk3s/capk3s/internal/existinghosts"
 	"github.com/capk3s/capk3s/internal/spec/clusternetwork"
 	"github.com/capk3s/capk3s/internal/spec/speccheck"
 	"github.com/capk3s/capk3s/pkg/certs"
@@ -121,7 +121,7 @@ func assemble(s *scope, node *nodeconfig.Node) (bootdata.Machine, error) {
 	// extend compression to files that contain text from the spec.
 	m.PlainFiles = m.DockerProvider
 	m.PackInline = userdata.LimitOf(s.owner.infrastructure).Bytes > 0
-	if existinghost.IsKind(s.owner.infrastructure) {
+	if existinghosts.IsMachineKind(s.owner.infrastructure) {
 		m.ExistingHost = &bootdata.Claim{Namespace: s.owner.GetNamespace(), Name: s.owner.GetName(), UID: string(s.owner.GetUID())}
 		m.ExistingHost.Kind = s.owner.infrastructure
 		m.ExistingHost.NotBefore = node.ValidFrom()

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
-	"github.com/capk3s/capk3s/bootstrap/internal/existinghost"
+	"github.com/capk3s/capk3s/internal/existinghosts"
 )
 
 const (
@@ -140,5 +140,5 @@ func (o *owner) onDocker() bool {
 
 // mayLimitSize returns false if the infrastructure provider is known to accept bootstrap data of any size.
 func (o *owner) mayLimitSize() bool {
-	return !o.onDocker() && !existinghost.IsKind(o.infrastructure)
+	return !o.onDocker() && !existinghosts.IsMachineKind(o.infrastructure)
 }

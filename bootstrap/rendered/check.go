@@ -10,8 +10,8 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
 	"github.com/capk3s/capk3s/bootstrap/internal/cloudconfig"
-	"github.com/capk3s/capk3s/bootstrap/internal/existinghost"
 	"github.com/capk3s/capk3s/bootstrap/internal/userdata"
+	"github.com/capk3s/capk3s/internal/existinghosts"
 )
 
 // Check returns an error if the spec cannot be rendered into bootstrap data for a server with the given K3s version. For a valid
@@ -29,7 +29,7 @@ func CheckWorker(spec *bootstrapv1.KThreesConfigSpec, version string) (ignored [
 // template is known to lack.
 func CheckInfrastructure(spec *bootstrapv1.KThreesConfigSpec, version, templateKind string) error {
 	kind := strings.TrimSuffix(templateKind, "Template")
-	if !existinghost.IsKind(kind) {
+	if !existinghosts.IsMachineKind(kind) {
 		return nil
 	}
 	m, err := assemble(bootdata.JoiningServer, spec, version)

@@ -114,6 +114,17 @@ spec:
       annotations:
         summary: The rollout of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} has not replaced or updated a server for an hour.
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3srolloutstuck
+    - alert: CAPK3sMachineWaitingForConsent
+      expr: |
+        max by (namespace, cluster_name, machine, claims) (capk3s_machine_waiting_for_consent) == 1
+      for: 10m
+      labels: {severity: warning}
+      annotations:
+        summary: The deletion of Machine {{ $labels.machine }} of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} waits, because it would lose the local volumes of the claims {{ $labels.claims }}.
+        description: >-
+          To keep the volumes of a Machine whose deletion has not begun, update it in place, with the feature gate InPlaceUpdates. To accept their loss, run:
+          kubectl annotate machine {{ $labels.machine }} -n {{ $labels.namespace }} controlplane.cluster.x-k8s.io/k3s-delete-local-volumes=true
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3smachinewaitingforconsent
     # The sum omits the reason label, so that a change of reason does not reset the alert's timer.
     - alert: CAPK3sInPlaceUpdateStopped
       expr: |

@@ -42,9 +42,6 @@ spec:
       rollingUpdate:
         maxSurge: ${CONTROL_PLANE_MAX_SURGE:=0} # For replacements. With 1, or fewer than three servers, they need a spare host.
   machineTemplate:
-    metadata:
-      annotations: # A rollout waits for your consent before it deletes local volumes.
-        controlplane.cluster.x-k8s.io/k3s-protect-local-volumes: "true"
     spec:
       infrastructureRef:
         apiGroup: infrastructure.cluster.x-k8s.io
@@ -140,9 +137,6 @@ spec:
       type: RollingUpdate
       rollingUpdate: {maxSurge: 0, maxUnavailable: 1}
   template:
-    metadata:
-      annotations: # A rollout waits for your consent before it deletes local volumes.
-        controlplane.cluster.x-k8s.io/k3s-protect-local-volumes: "true"
     spec:
       clusterName: "${CLUSTER_NAME}"
       version: ${KUBERNETES_VERSION}

@@ -13,9 +13,6 @@ spec:
       kind: KThreesSSHClusterTemplate
       name: k3s-existing-hosts
   controlPlane:
-    metadata:
-      annotations: # A rollout waits for your consent before it deletes local volumes.
-        controlplane.cluster.x-k8s.io/k3s-protect-local-volumes: "true"
     templateRef:
       apiVersion: controlplane.cluster.x-k8s.io/v1beta4
       kind: KThreesControlPlaneTemplate
@@ -28,9 +25,6 @@ spec:
   workers:
     machineDeployments:
     - class: worker
-      metadata:
-        annotations: # A rollout waits for your consent before it deletes local volumes.
-          controlplane.cluster.x-k8s.io/k3s-protect-local-volumes: "true"
       bootstrap:
         templateRef:
           apiVersion: bootstrap.cluster.x-k8s.io/v1beta4

@@ -85,9 +85,10 @@ func (r *Reconciler) act(ctx context.Context, s *scope, p *plan) error {
 	if p.initialize != nil {
 		errs = append(errs, r.assignInitRole(ctx, s, p))
 	}
-	if p.handOver != nil {
-		s.handOverVirtualIP(ctx, p.handOver)
+	for _, task := range p.lastTasks {
+		s.runLastTask(ctx, task)
 	}
+	errs = append(errs, r.writeRetirement(ctx, s, p))
 	for _, machine := range p.discard {
 		errs = append(errs, w.Discard(ctx, machine))
 	}

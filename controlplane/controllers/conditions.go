@@ -41,6 +41,7 @@ func computeConditions(s *scope, p *plan) []metav1.Condition {
 		scalingUpCondition(s, p),
 		scalingDownCondition(s, p),
 		remediatingCondition(s, p),
+		consentCondition(s),
 		condition(controlplanev1.DeletingCondition, metav1.ConditionFalse, clusterv1.NotDeletingReason, ""),
 		availableCondition(s),
 	}

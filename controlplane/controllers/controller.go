@@ -186,6 +186,7 @@ func (r *Reconciler) run(ctx context.Context, s *scope, do steps) (plan, error) 
 	if err := do.adopt(ctx, s); err != nil {
 		return plan{}, err
 	}
+	s.SetRetiredAside()
 
 	// From here on, a failed step does not end the reconcile. The plan's checks block the changes that need its result. Others, such
 	// as the removal of a dead etcd member, must continue, and the status must show the failure.

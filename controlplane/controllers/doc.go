@@ -23,7 +23,8 @@
 //	waits.go           blocked changes, and which of them get a warning
 //	preflight.go       the checks that must pass before a change
 //	successor.go       the checks that a server can be replaced before it is deleted
-//	local_volumes.go   keeps a server with protected local volumes, and exports the controller for workers
+//	local_volumes.go   keeps a server with local volumes, and exports the controller that holds deleted Machines
+//	retirement.go      sets a deleted server aside while its disk is kept
 //	failed_server.go   finds a new server whose K3s cannot start
 //	operations.go      how far each operation has come, for the table in internal/operation
 //	gate.go            protects the etcd quorum, and requires a snapshot before a rollout
@@ -31,7 +32,7 @@
 //	scale.go           plans scaling and the steps of a rollout
 //	rollout.go         finds outdated Machines, and checks version changes
 //	etcd_removal.go    plans the removal of etcd members
-//	hand_over.go       moves the virtual IP away from a server before its etcd member is removed
+//	last_tasks.go      moves the virtual IP away from a deleted server, and stops its K3s
 //	remediation.go     plans the replacement of unhealthy Machines
 //	restore.go         reads the facts for package restore, and adds its step to the plan
 //	token_rotation.go  connects the token rotation to the Machines and to the other changes

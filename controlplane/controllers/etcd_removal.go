@@ -63,7 +63,7 @@ func planEtcdRemoval(s *scope, p *plan) {
 		if p.waitFor(removeMember, cmp.Or(view.CannotJoinLate(machine, s.BootStart(machine)), mayRequestRemoval(s, machine))) {
 			continue
 		}
-		if p.waitFor(removeMember, p.planHandOver(s, machine)) {
+		if p.waitFor(removeMember, p.planLastTasks(s, machine)) {
 			return
 		}
 		rm := &removal{machine: machine, node: view.NodeOf(machine), member: view.PresumedMemberOf(machine).Name}

@@ -81,7 +81,7 @@ func (p *plan) admit(s *scope, d disruption) *refusal.Error {
 // planCreate adds a new Machine to the plan if the given checks pass and [plan.admit] allows it.
 func (p *plan) planCreate(s *scope, c change, creation machines.Creation, checks ...check) {
 	if !p.waitFor(c, failed(s, checks...)...) {
-		creation.FailureDomain = s.NextFailureDomain(s.toReplace())
+		creation.FailureDomain = s.NextFailureDomain(s.replacedNext())
 		p.waitFor(c, p.admit(s, disruption{machineChange: machineChange{create: &creation}}))
 	}
 }
@@ -150,7 +150,7 @@ func keepsQuorum(s *scope, d disruption) *refusal.Error {
 }
 
 // keepsData returns an error if a Machine's deletion would erase a server that the rollout strategy must keep, or protected local
-// volumes. It does not delay a remediation, or the deletion of a server that has not joined a cluster.
+// volumes. It does not delay a remediation, whose volumes the hook keeps, or the deletion of a server that has not joined a cluster.
 func (p *plan) keepsData(s *scope, d disruption) *refusal.Error {
 	if d.delete == nil || d.remediate != nil || !s.initialized() || s.onlyHeldServers() {
 		return nil

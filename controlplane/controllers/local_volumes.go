@@ -2,57 +2,198 @@ package controllers
 
 import (
 	"context"
+	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/collections"
+	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 
-	"github.com/capk3s/capk3s/controlplane/internal/workervolumes"
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/controlplane/internal/volumehold"
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/localvolume"
+	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// WorkerVolumesReconciler delays the deletion of workers whose local volumes are protected. It runs beside [Reconciler] and shares
-// its cluster cache.
-type WorkerVolumesReconciler = workervolumes.Reconciler
+// A hook keeps the disk of every deleted Machine that has local volumes. A deletion cannot be canceled, though, and the volumes' Pods
+// stop with it. The checks in this file therefore make a rollout, a scale-down and a restore wait before they delete a server.
+
+// LocalVolumesReconciler sets and releases those hooks. It runs beside [Reconciler] and shares its cluster cache.
+type LocalVolumesReconciler = volumehold.Reconciler
 
 // localVolumes is the result of listing the workload cluster's local volumes.
 type localVolumes struct {
-	items []localvolume.Volume
-	err   error
+	claims localvolume.Claims
+	err    error
 }
 
-// protectsVolumes reports whether a Machine's local volumes must not be deleted. The template counts too, because a new annotation
-// reaches the Machines only after this reconcile has made its plan.
+// protectsVolumes reports whether a Machine's local volumes must not be deleted. The template counts too, because a changed
+// annotation reaches the Machines only after this reconcile has made its plan.
 func (s *scope) protectsVolumes(machine *clusterv1.Machine) bool {
-	requested := localvolume.Protects(machine.Annotations) || localvolume.Protects(s.ControlPlane.Spec.MachineTemplate.ObjectMeta.Annotations)
-	return requested && !localvolume.HasConsent(machine) && localvolume.Recoverable(machine, s.etcd().NodeOf(machine))
+	annotations := s.ControlPlane.Spec.MachineTemplate.ObjectMeta.Annotations
+	if _, set := annotations[controlplanev1.ProtectLocalVolumesAnnotation]; !set {
+		annotations = machine.Annotations
+	}
+	return localvolume.Protects(annotations) && localvolume.NeedsConsent(machine) && s.hasJoined(machine)
 }
 
-// readLocalVolumes lists the volumes if a rollout or a scale-down may delete a protected server.
+// readLocalVolumes lists the volumes if a rollout, a scale-down or a restore may delete a protected server.
 func (s *scope) readLocalVolumes(ctx context.Context) {
-	protected := s.Active().Filter(s.protectsVolumes)
-	if len(protected) == 0 || !s.mayDeleteServer() {
+	if len(s.WithRetired().Filter(s.protectsVolumes)) == 0 || !s.mayDeleteServer() {
 		return
 	}
-	if s.volumes.items, s.volumes.err = s.remote.LocalVolumes(ctx); s.volumes.err != nil {
-		ctrl.LoggerFrom(ctx).Info("Failed to list the local volumes", "cause", s.volumes.err.Error())
+	if s.volumes.err = s.workload.NodesErr; s.volumes.err != nil {
+		return
 	}
+	volumes, err := s.remote.LocalVolumes(ctx)
+	if err != nil {
+		ctrl.LoggerFrom(ctx).Info("Failed to list the local volumes", "cause", err.Error())
+	}
+	s.volumes = localVolumes{claims: localvolume.ClaimsByNode(volumes), err: err}
 }
 
-// mayDeleteServer must be true whenever [plan.keepsData] can reach the check of the volumes, which passes if they were not listed.
+// mayDeleteServer must be true whenever a planner can reach [scope.volumesHold], which passes if the volumes were not listed.
 func (s *scope) mayDeleteServer() bool {
-	return len(s.Active()) > s.Replicas() || len(s.toReplace()) > 0 || len(s.mayHaveFailed()) > 0
+	return len(s.Active()) > s.Replicas() || len(s.toReplace()) > 0 || len(s.mayHaveFailed()) > 0 || s.requestedRestore() != nil
 }
 
-// volumesReleased returns an error while the deletion of a server would lose local volumes without the user's consent.
-func (p *plan) volumesReleased(s *scope, machine *clusterv1.Machine) *refusal.Error {
+// volumesHold returns an error if the deletion of a server would lose local volumes without the user's consent.
+func (s *scope) volumesHold(machine *clusterv1.Machine, advice string) *refusal.Error {
 	if !s.protectsVolumes(machine) {
 		return nil
 	}
-	hold := localvolume.Hold(machine, s.etcd().NodeOf(machine).Name, s.volumes.items, s.volumes.err)
-	if hold != nil {
-		// The volumes are not watched.
-		p.requeue(slowPoll)
+	node := s.etcd().NodeOf(machine)
+	nodeName := machine.Status.NodeRef.Name
+	if node != nil {
+		nodeName = node.Name
 	}
+	recordsCurrent := len(s.WithRetired().Filter(func(m *clusterv1.Machine) bool { return localvolume.ConfirmsRecords(s.Cluster, m) })) > 0
+	return localvolume.Hold(machine, localvolume.Evidence{
+		Listed:   s.volumes.claims[nodeName],
+		Complete: s.volumes.err == nil || recordsCurrent,
+		// The scope omits the Nodes of retired servers.
+		NodeMissing: node == nil && s.workload.NodesErr == nil && dataKept(s) == nil && !localvolume.IsRetired(machine),
+	}, advice)
+}
+
+// keepsServer returns why a rollout or a scale-down must not delete a server yet, or nil. A dead server is deleted although it has
+// volumes: the hook keeps its disk, and its member must not weaken etcd in the meantime.
+func (s *scope) keepsServer(machine *clusterv1.Machine) *refusal.Error {
+	if dead, _ := s.etcd().IsDead(machine); dead {
+		return nil
+	}
+	advice := "To keep them, revert the change"
+	if s.isOutdated(machine) && s.ControlPlane.Spec.Rollout.Strategy.Type != controlplanev1.InPlace {
+		advice = localvolume.InPlaceAdvice
+	}
+	return s.volumesHold(machine, advice)
+}
+
+func (s *scope) isKept(machine *clusterv1.Machine) bool { return s.keepsServer(machine) != nil }
+
+// replacedNext returns the outdated servers that a rollout can replace now. It returns all of them if each waits for consent.
+func (s *scope) replacedNext() collections.Machines {
+	outdated := s.toReplace()
+	if free := outdated.Filter(collections.Not(s.isKept)); len(free) > 0 {
+		return free
+	}
+	return outdated
+}
+
+// volumesReleased returns the error of [scope.keepsServer], and adds it to the plan for the Machine's conditions.
+func (p *plan) volumesReleased(s *scope, machine *clusterv1.Machine) *refusal.Error {
+	hold := s.keepsServer(machine)
+	if hold != nil {
+		_, deadIn := s.etcd().IsDead(machine)
+		p.requeue(deadIn)
+	}
+	return p.awaitConsent(machine.Name, hold)
+}
+
+// deadServerHasSuccessor returns an error if a dead server with volumes has an existing host, and no other host is free. That host
+// stays claimed, so the deletion would gain no server, and would keep this one from returning.
+func (p *plan) deadServerHasSuccessor(s *scope, machine *clusterv1.Machine) *refusal.Error {
+	hold := s.volumesHold(machine, "No host is free for its successor. Repair the server, or add a host to the pool")
+	if hold == nil {
+		return nil
+	}
+	if blocked := p.hostAvailable(s, nil); blocked == nil || blocked.Waiting {
+		return blocked
+	}
+	return p.awaitConsent(machine.Name, hold)
+}
+
+// awaitConsent adds the reason why a Machine is not deleted to the plan, and returns it. hold may be nil.
+func (p *plan) awaitConsent(machine string, hold *refusal.Error) *refusal.Error {
+	if hold == nil {
+		return nil
+	}
+	if p.withheld == nil {
+		p.withheld = map[string]*refusal.Error{}
+	}
+	p.withheld[machine] = hold
+	// The volumes are not watched.
+	p.requeue(slowPoll)
 	return hold
+}
+
+// restoreHolds returns the consent that a restore lacks, by the name of the Machine. That includes retired servers, because the
+// restored cluster may not know their volumes.
+func (s *scope) restoreHolds() map[string]*refusal.Error {
+	holds := map[string]*refusal.Error{}
+	for name, machine := range s.WithRetired() {
+		neverServed := name == s.record.Machine && !s.record.Served
+		released := !machine.DeletionTimestamp.IsZero() && !metav1.HasAnnotation(machine.ObjectMeta, controlplanev1.DiskHookAnnotation)
+		if neverServed || released {
+			continue
+		}
+		if hold := s.volumesHold(machine, "A restore replaces all servers, and a snapshot has no volumes"); hold != nil {
+			holds[name] = hold
+		}
+	}
+	return holds
+}
+
+// reportConsent sets the condition WaitingForConsent of a server that is not being deleted. Afterwards, [LocalVolumesReconciler] owns it.
+func reportConsent(p *plan, machine *clusterv1.Machine) {
+	const waiting = controlplanev1.MachineWaitingForConsentCondition
+	switch hold := p.withheld[machine.Name]; {
+	case !machine.DeletionTimestamp.IsZero():
+	case hold != nil:
+		conditions.Set(machine, condition(waiting, metav1.ConditionTrue, hold.Reason, hold.Message))
+	default:
+		conditions.Delete(machine, waiting)
+	}
+}
+
+// consentCondition lists the servers whose deletion waits for consent.
+func consentCondition(s *scope) metav1.Condition {
+	c := condition(controlplanev1.WaitingForConsentCondition, metav1.ConditionFalse, controlplanev1.NotWaitingReason, "")
+	servers := s.WithRetired()
+	var messages []string
+	for _, name := range machines.Names(servers) {
+		if waiting := conditions.Get(servers[name], controlplanev1.MachineWaitingForConsentCondition); waiting != nil {
+			messages = append(messages, waiting.Message)
+			if c.Reason != controlplanev1.LocalVolumesReason {
+				c.Reason = waiting.Reason
+			}
+		}
+	}
+	if len(messages) == 0 {
+		return c
+	}
+	withoutHost := s.Active().Filter(func(machine *clusterv1.Machine) bool {
+		return conditions.GetReason(machine, clusterv1.MachineInfrastructureReadyCondition) == infrav1.WaitingForHostReason
+	})
+	if len(withoutHost) > 0 && slices.ContainsFunc(servers.UnsortedList(), localvolume.IsHeld) {
+		messages = append(messages, "No host is free for "+text.Machines(withoutHost)+", because a deleted server keeps its host until then. "+
+			"Add a host to the pool, or give the consent")
+	}
+	c.Status = metav1.ConditionTrue
+	c.Message = text.Bullets(messages)
+	return c
 }

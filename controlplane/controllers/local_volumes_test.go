@@ -8,11 +8,16 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/hostpool"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/localvolume"
+	"github.com/capk3s/capk3s/pkg/initialization"
 )
 
 func TestDecide_KeepsAServerWithProtectedVolumes(t *testing.T) {
@@ -30,8 +35,17 @@ func TestDecide_KeepsAServerWithProtectedVolumes(t *testing.T) {
 		"volumes":         {func(*scope) {}, "claims shop/m0"},
 		"unknown volumes": {func(s *scope) { s.volumes = localVolumes{err: errors.New("timeout")} }, "to list the local volumes"},
 		"no volumes":      {change: func(s *scope) { s.volumes = localVolumes{} }},
-		"no protection":   {change: func(s *scope) { s.ControlPlane.Spec.MachineTemplate.ObjectMeta.Annotations = nil }},
-		"consent":         {change: func(s *scope) { s.Machines["m0"].Annotations[controlplanev1.DeleteLocalVolumesAnnotation] = "true" }},
+		"no protection": {change: func(s *scope) {
+			s.ControlPlane.Spec.MachineTemplate.ObjectMeta.Annotations = map[string]string{controlplanev1.ProtectLocalVolumesAnnotation: "false"}
+		}},
+		"a record only": {func(s *scope) {
+			s.volumes = localVolumes{}
+			for _, machine := range s.Machines {
+				machine.Annotations[controlplanev1.LocalVolumesAnnotation] = "shop/recorded"
+			}
+		}, "claims shop/recorded"},
+		"one server without volumes": {change: func(s *scope) { delete(s.volumes.claims, "m2") }},
+		"consent":                    {change: func(s *scope) { s.Machines["m0"].Annotations[controlplanev1.DeleteLocalVolumesAnnotation] = "true" }},
 	} {
 		for operation, request := range operations {
 			s := protectedScope()
@@ -46,16 +60,22 @@ func TestDecide_KeepsAServerWithProtectedVolumes(t *testing.T) {
 	}
 }
 
-func TestDecide_RemediatesAServerWithProtectedVolumes(t *testing.T) {
+func TestDecide_NamesBothWaysOnInTheConditions(t *testing.T) {
 	s := protectedScope()
-	machine := kill(s, "m0")
-	assert.Same(t, machine, decide(s).delete)
+	s.ControlPlane.Spec.Version = nextPatch
+	p := decide(s)
+	reportConsent(&p, s.Machines["m0"])
+	for _, message := range []string{rollingOutCondition(s, &p).Message, consentCondition(s).Message} {
+		assert.Regexp(t, "claims shop/m0.*feature gate InPlaceUpdates.*kubectl annotate machine m0 -n ns .*k3s-delete-local-volumes=true$", message)
+	}
 
-	machine.Spec.InfrastructureRef.Kind = infrav1.MachineKind
-	assert.Same(t, machine, decide(s).delete, "on an existing host")
+	s.ControlPlane.Spec.Version = testVersion
+	p = decide(s)
+	reportConsent(&p, s.Machines["m0"])
+	assert.Equal(t, controlplanev1.NotWaitingReason, consentCondition(s).Reason)
 }
 
-func TestDecide_KeepsAnUnreachableServerOnlyOnAnExistingHost(t *testing.T) {
+func TestDecide_KeepsAnUnreachableServerUntilItIsDead(t *testing.T) {
 	for name, request := range map[string]func(*scope){
 		"a rollout": func(s *scope) {
 			s.ControlPlane.Spec.Version = nextPatch
@@ -66,30 +86,81 @@ func TestDecide_KeepsAnUnreachableServerOnlyOnAnExistingHost(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := protectedScope()
 			request(s)
-			setNode(s, "m1", corev1.NodeReady, corev1.ConditionUnknown)
-			machine := s.Machines["m1"]
-			require.Same(t, machine, decide(s).delete)
-
-			machine.Spec.InfrastructureRef.Kind = infrav1.MachineKind
+			makeUnreachable(s, "m1", time.Minute)
 			p := decide(s)
 			assert.Nil(t, p.delete)
 			assert.Contains(t, waitMessages(p), "kubectl annotate machine m1 -n ns controlplane.cluster.x-k8s.io/k3s-delete-local-volumes=true")
 
-			machine.Annotations[controlplanev1.DeleteLocalVolumesAnnotation] = "true"
-			assert.Same(t, machine, decide(s).delete)
+			makeUnreachable(s, "m1", time.Hour)
+			assert.Same(t, s.Machines["m1"], decide(s).delete)
 		})
+	}
+}
+
+func TestDecide_KeepsADeadServerWithVolumesIfNoHostIsFree(t *testing.T) {
+	s := protectedScope()
+	s.ControlPlane.Spec.Version = nextPatch
+	s.ControlPlane.Spec.Rollout.Strategy.RollingUpdate.MaxSurge = new(intstr.FromInt32(0))
+	s.hosts = &hostpool.Pool{Name: "servers", Now: testTime}
+	makeUnreachable(s, "m1", time.Hour)
+	p := decide(s)
+	assert.Nil(t, p.delete)
+	assert.Contains(t, waitMessages(p), "No host is free")
+
+	s.Machines["m1"].Annotations[controlplanev1.DeleteLocalVolumesAnnotation] = "true"
+	assert.Same(t, s.Machines["m1"], decide(s).delete)
+}
+
+func TestConsentCondition_SaysThatNoHostIsFreeForTheSuccessor(t *testing.T) {
+	s := testScope(3)
+	held := markDeleting(s, "m0")
+	held.Annotations = map[string]string{controlplanev1.DiskHookAnnotation: "", controlplanev1.RetiredAnnotation: ""}
+	conditions.Set(held, condition(controlplanev1.MachineWaitingForConsentCondition, metav1.ConditionTrue, controlplanev1.LocalVolumesReason, "claims"))
+	s.SetRetiredAside()
+	assert.Equal(t, "* claims", consentCondition(s).Message)
+
+	conditions.Set(addServer(s, "m3"), condition(clusterv1.MachineInfrastructureReadyCondition, metav1.ConditionFalse, infrav1.WaitingForHostReason, ""))
+	assert.Contains(t, consentCondition(s).Message, "No host is free for Machine m3")
+}
+
+func TestDecide_StartsNoRestoreWithoutConsentForTheVolumes(t *testing.T) {
+	const claims = "Deleting Machine m1 would lose the local volumes of the claims shop/orders"
+	s := newLostCluster(3)
+	s.Machines["m1"].Annotations[controlplanev1.LocalVolumesAnnotation] = "shop/orders"
+	p := decide(s)
+	assert.Nil(t, p.record)
+	assert.Contains(t, waitMessages(p), claims)
+	assert.Len(t, p.withheld, 1)
+
+	s.Machines["m1"].Annotations[controlplanev1.DeleteLocalVolumesAnnotation] = "true"
+	assert.True(t, decide(s).record.Restores())
+}
+
+func TestDecide_RejectsARestoreThatWouldDiscardVolumes(t *testing.T) {
+	s := newDiscardingCluster()
+	s.volumes.claims = localvolume.Claims{"m1": "shop/orders"}
+	p := decide(s)
+	assert.Empty(t, p.discard)
+	require.Equal(t, initialization.RestoreRefused, p.record.Restore.Result)
+	assert.Regexp(t, `(?s)No server was deleted.*claims shop/orders.*kubectl annotate machine m1 `, p.record.Restore.Message)
+
+	s.Machines["m1"].Annotations[controlplanev1.DeleteLocalVolumesAnnotation] = "true"
+	assert.Len(t, decide(s).discard, 3)
+}
+
+func makeUnreachable(s *scope, name string, since time.Duration) {
+	s.workload.Nodes[name].Status.Conditions[0] = corev1.NodeCondition{
+		Type: corev1.NodeReady, Status: corev1.ConditionUnknown, LastTransitionTime: metav1.NewTime(s.now.Add(-since)),
 	}
 }
 
 func TestDecide_DeletesAFailedServerWithProtectedVolumesOnlyWithConsent(t *testing.T) {
 	s := updatingScope(2 * time.Minute)
 	machine := s.Machines["m1"]
-	machine.Spec.InfrastructureRef.Kind = infrav1.MachineKind
-	machine.Annotations[controlplanev1.ProtectLocalVolumesAnnotation] = "true"
 	require.True(t, s.mayDeleteServer(), "the volumes are listed")
 	require.Same(t, machine, decide(s).delete, "without volumes")
 
-	s.volumes.items = []localvolume.Volume{{Claim: "shop/orders", Node: "m1"}}
+	s.volumes.claims = localvolume.Claims{"m1": "shop/orders"}
 	p := decide(s)
 	assert.Nil(t, p.delete)
 	assert.Contains(t, rollingOutCondition(s, &p).Message, "kubectl annotate machine m1 ")
@@ -123,9 +194,6 @@ func TestAdmit_BlocksADeletionThatTheUserHasNotAllowed(t *testing.T) {
 // protectedScope returns three servers that each have a protected volume.
 func protectedScope() *scope {
 	s := testScope(3)
-	s.ControlPlane.Spec.MachineTemplate.ObjectMeta.Annotations = map[string]string{controlplanev1.ProtectLocalVolumesAnnotation: "true"}
-	for name := range s.Machines {
-		s.volumes.items = append(s.volumes.items, localvolume.Volume{Claim: "shop/" + name, Node: name})
-	}
+	s.volumes.claims = localvolume.Claims{"m0": "shop/m0", "m1": "shop/m1", "m2": "shop/m2"}
 	return s
 }

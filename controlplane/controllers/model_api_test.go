@@ -108,7 +108,12 @@ func (a *modelAPI) Apply(_ context.Context, object runtime.ApplyConfiguration, _
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(object.(runtime.Unstructured).UnstructuredContent(), machine); err != nil {
 		return err
 	}
-	if machine.Kind != "Machine" {
+	switch machine.Kind {
+	case "Machine":
+	case bootstrapv1.KThreesConfigKind, "SandboxMachine":
+		// These objects get only the template's annotations, which have no effect on them.
+		return nil
+	default:
 		panic("the model cannot apply a " + machine.Kind)
 	}
 	if s := m.server(machine.Name); s != nil && s.machine != nil {
@@ -120,9 +125,8 @@ func (a *modelAPI) Apply(_ context.Context, object runtime.ApplyConfiguration, _
 	if machine.Annotations == nil {
 		machine.Annotations = map[string]string{}
 	}
-	if m.existingHosts {
+	if m.onExistingHosts() {
 		machine.Spec.InfrastructureRef.Kind = infrav1.MachineKind
-		machine.Annotations[controlplanev1.ProtectLocalVolumesAnnotation] = "true"
 	}
 	server := &modelServer{name: machine.Name, machine: machine, config: a.newConfig, defect: m.brokenVersions[machine.Spec.Version]}
 	server.createdUnchecked = !m.connected()
@@ -138,7 +142,7 @@ func (a *modelAPI) Apply(_ context.Context, object runtime.ApplyConfiguration, _
 	return nil
 }
 
-func (a *modelAPI) Patch(_ context.Context, object client.Object, _ client.Patch, _ ...client.PatchOption) error {
+func (a *modelAPI) Patch(_ context.Context, object client.Object, patch client.Patch, _ ...client.PatchOption) error {
 	switch o := object.(type) {
 	case *corev1.Secret:
 		// Every patch of a Secret uses an optimistic lock.
@@ -154,6 +158,11 @@ func (a *modelAPI) Patch(_ context.Context, object client.Object, _ client.Patch
 	case *bootstrapv1.KThreesConfig:
 		a.m.patchConfig(o)
 	case *clusterv1.Machine:
+		if data, _ := patch.Data(o); a.m.volumes != nil {
+			// The scope shares its Machines with the model, so the change is already there.
+			a.m.recordWrite("patches Machine %s: %s", o.Name, data)
+			break
+		}
 		// The model has no drain, and does not store this change.
 		if etcd.HasHook(o) {
 			a.m.recordWrite("excludes Machine %s from the drain", o.Name)
@@ -237,6 +246,9 @@ func (d modelDeleter) Delete(_ context.Context, object client.Object, _ ...clien
 	switch {
 	case slices.Contains(p.discard, server.machine):
 		verb = "discards"
+		m.checkConsentToRestore(server)
+	case slices.Contains(p.deleteAgain, server.machine):
+		verb = "deletes the retired"
 	case p.remediate != nil:
 		verb = "remediates"
 		m.checkRemediation(server)

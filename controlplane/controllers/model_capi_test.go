@@ -132,6 +132,7 @@ func (m *model) startDeletion(s *modelServer) {
 // finishDeletion drains the Node and waits for the hook. Then it deletes the infrastructure machine, the Node and the Machine.
 func (m *model) finishDeletion(s *modelServer) {
 	_, held := s.machine.Annotations[controlplanev1.PreTerminateHookAnnotation]
+	held = held || metav1.HasAnnotation(s.machine.ObjectMeta, controlplanev1.DiskHookAnnotation)
 	othersActive := slices.ContainsFunc(m.servers, (*modelServer).isActive)
 	// Cluster API does not drain the last servers of a control plane. Draining any other server requires a reachable cluster.
 	drained := func() bool {

@@ -64,8 +64,8 @@ type model struct {
 	// withoutProbes reports whether the operator must infer the health of etcd from the Nodes.
 	withoutProbes bool
 
-	// existingHosts reports whether the servers run on existing hosts, and have protected local volumes.
-	existingHosts bool
+	// volumes is nil in a cluster whose Machines are not protected, because they have no local volumes.
+	volumes *modelVolumes
 
 	// pki is nil in a cluster whose CAs are never rotated.
 	pki *modelPKI
@@ -125,8 +125,10 @@ type modelServer struct {
 	switchedOff   bool
 	// stoppingUntil is the time until which K3s has closed its own port, but not etcd's.
 	stoppingUntil time.Time
-	// hasVolume reports whether a local volume is bound to the server's Node.
-	hasVolume bool
+	// volume is nil unless the server's disk has a local volume.
+	volume *modelVolume
+	// stopRequested reports whether the host has got the task that stops K3s for good.
+	stopRequested bool
 	// peers are the servers whose addresses are in the bootstrap data.
 	peers []*modelServer
 	// disk counts the replacements of the server's disk.
@@ -217,8 +219,8 @@ func newModel(seed int) *model {
 	if isUpdatedInPlace(seed) {
 		m.addUpdateFaults()
 	}
-	if seed%existingHostsEvery == existingHostsEvery/2 {
-		m.useExistingHosts()
+	if provider, hasVolumes := providerOfSeed[seed%10]; hasVolumes {
+		m.useVolumes(provider)
 	}
 	return m
 }
@@ -239,6 +241,7 @@ func newPlainModel(seed int) *model {
 	}
 	m.api = &modelAPI{m: m, secrets: map[string]*corev1.Secret{}}
 	m.controlPlane.Annotations = map[string]string{}
+	m.controlPlane.Spec.MachineTemplate.ObjectMeta.Annotations = map[string]string{controlplanev1.ProtectLocalVolumesAnnotation: "false"}
 	return m
 }
 
@@ -256,6 +259,7 @@ func (m *model) step() {
 	m.stepK3s()
 	m.stepVolumes()
 	m.stepClusterAPI()
+	m.stepVolumeController()
 	m.stepController()
 	m.checkTokens()
 }

@@ -31,10 +31,15 @@ type modelController struct {
 	// reconciler is created by the first reconcile after a start.
 	reconciler *Reconciler
 
+	// volumes is the controller for local volumes, which runs in the same process.
+	volumes modelVolumeController
+
 	awake        bool
 	stoppedUntil time.Time
 	requeueAt    time.Time
 	plan         plan
+	// passedOver holds the outdated servers that the last plan replaces after the others.
+	passedOver collections.Machines
 	// reportsLostData is true while the Available condition reports that the endpoint serves a different cluster.
 	reportsLostData bool
 	// tokenErr is the reason why machines get no token, or nil.
@@ -109,7 +114,7 @@ func (modelSteps) checkSpec(context.Context, *scope) error { return nil }
 func (do modelSteps) sync(_ context.Context, s *scope) error {
 	desired := s.desired()
 	for _, server := range do.m.servers {
-		if server.machine != nil {
+		if server.machine != nil && !server.isRetired() {
 			do.m.syncAnnotations(server.machine, desired.Annotations(server.machine))
 		}
 	}
@@ -119,6 +124,9 @@ func (do modelSteps) sync(_ context.Context, s *scope) error {
 func (do modelSteps) act(ctx context.Context, s *scope, p *plan) error {
 	m, c := do.m, &do.m.controller
 	c.plan, c.reportsLostData = *p, dataKept(s) != nil
+	if m.volumes != nil {
+		c.passedOver = s.toReplace().Difference(s.replacedNext())
+	}
 	m.noteEmptyCluster(s)
 	m.checkNoEtcdWork(p)
 	m.checkAdvice()
@@ -134,6 +142,7 @@ func (do modelSteps) report(_ context.Context, s *scope, p *plan) error {
 	m := do.m
 	for _, machine := range s.Machines {
 		reportRemediated(p, machine)
+		reportConsent(p, machine)
 		if machine.Annotations == nil {
 			// The response to an apply omits an empty map, but the model writes to it.
 			machine.Annotations = map[string]string{}

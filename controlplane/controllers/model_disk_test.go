@@ -66,6 +66,7 @@ func (m *model) replaceDiskOfFirstServer() {
 	}
 	m.placeholder, m.leaseHolder, m.leaseExpires = nil, nil, time.Time{}
 	first.disk++
+	first.volume = nil
 	first.restart(m.now.Add(time.Minute + m.within(5*time.Minute)))
 	m.logf("the power fails, and only %s starts again, with an empty disk", first.name)
 }

@@ -41,8 +41,8 @@ func (m *model) rebootFailureDomain() {
 // domainLoad counts the Machines in a failure domain that aren't being deleted.
 type domainLoad struct{ upToDate, all int }
 
-// domainLoads returns the load of each failure domain that may hold servers.
-func (m *model) domainLoads() map[string]domainLoad {
+// domainLoads returns the load of each failure domain that may hold servers. stays selects the servers that count as up to date.
+func (m *model) domainLoads(stays func(*modelServer) bool) map[string]domainLoad {
 	loads := map[string]domainLoad{}
 	for _, domain := range m.cluster.Status.FailureDomains {
 		if ptr.Deref(domain.ControlPlane, false) {
@@ -55,7 +55,7 @@ func (m *model) domainLoads() map[string]domainLoad {
 		}
 		if load, offered := loads[s.machine.Spec.FailureDomain]; offered {
 			load.all++
-			if m.isUpToDate(s) {
+			if stays(s) {
 				load.upToDate++
 			}
 			loads[s.machine.Spec.FailureDomain] = load
@@ -75,7 +75,8 @@ func (m *model) isUpToDate(s *modelServer) bool {
 // place checks the failure domain that was planned for a new server: none may have fewer up-to-date servers. It returns a
 // domain with the same load, drawn from the seed, because Cluster API breaks ties by the order of a map.
 func (m *model) place(planned string) string {
-	loads := m.domainLoads()
+	// An outdated server stays for now if the rollout passes over it because of its volumes.
+	loads := m.domainLoads(func(s *modelServer) bool { return m.isUpToDate(s) || m.controller.passedOver.Has(s.machine) })
 	if len(loads) == 0 && planned == "" {
 		return ""
 	}
@@ -101,7 +102,7 @@ func (m *model) place(planned string) string {
 // checkSpreadAfterScaleDown checks the server that is removed from a healthy, up-to-date control plane. It must be in a
 // failure domain that is no longer offered, if any server is, and otherwise in a domain with the most servers.
 func (m *model) checkSpreadAfterScaleDown(chosen *modelServer) {
-	loads := m.domainLoads()
+	loads := m.domainLoads(m.isUpToDate)
 	if len(loads) == 0 || slices.ContainsFunc(m.servers, func(s *modelServer) bool { return s.isActive() && !m.isFaultless(s) }) {
 		return
 	}

@@ -40,7 +40,7 @@ type modelNode struct {
 	// address is set only in a cluster with real CAs or node tasks, and version only in one with in-place updates.
 	address netip.Addr
 	version string
-	// created is set only on existing hosts.
+	// created is set only in a cluster with local volumes.
 	created time.Time
 	// placeholder reports whether the Node was created for an etcd member that has none.
 	placeholder bool
@@ -228,7 +228,7 @@ func (m *model) registerNode(s *modelServer) {
 		s.node.member = s.memberName()
 	case s.node == nil && !s.registered && m.now.Sub(s.memberSince) >= kubeletAfter:
 		s.node, s.registered = &modelNode{name: s.name}, true
-		if m.existingHosts {
+		if m.volumes != nil {
 			s.node.created = m.now
 		}
 		if m.runsTasks() || m.pki != nil {

@@ -46,6 +46,9 @@ func (modelRunner) status(s *modelServer) (nodetask.Status, error) {
 }
 
 func (r modelRunner) Run(_ context.Context, host nodetask.Host, task nodetask.Task) (nodetask.Status, error) {
+	if task.ID == stopTask.ID {
+		return r.m.requestStop(r.m.server(host.Node)), nil
+	}
 	s, err := r.exec(host)
 	if s == nil {
 		return nodetask.Status{State: nodetask.Pending}, err

@@ -93,6 +93,7 @@ var situations = []situation{
 	placedAmongUnevenDomains, removedAmongUnevenDomains,
 	replacedAfterRestore, revertedAfterRestore, voterWithoutNode, restoreOverHeldServers, restoreWaitsForHeldServer,
 	failureBeforeNodeShowsIt, staleNodesOfCutOffServer, heldHostUnreachable, outdatedServerProbedInRestart,
+	settledBesideHeldDisk, restoreAwaitsConsent, releasedByRecord, lostInstanceReleased,
 }
 
 // TestDecide_KeepsSimulatedClustersAlive injects random faults into simulated clusters; [parseSeeds] lists the environment
@@ -247,7 +248,7 @@ func (m *model) settle() {
 			continue
 		}
 		since = m.now
-		if m.existingHosts && m.chance(10) {
+		if m.volumes != nil && m.chance(10) {
 			m.consent()
 		}
 		if m.chance(100) {
@@ -262,9 +263,14 @@ func (m *model) settle() {
 // isSettled reports whether the desired number of servers exists, and all are up to date and vote. Nodes of deleted Machines may
 // remain, because Cluster API cannot delete them while the cluster is unreachable.
 func (m *model) isSettled() bool {
+	return m.matchesSpec() && !slices.ContainsFunc(m.servers, (*modelServer).isRetired)
+}
+
+// matchesSpec is like [model.isSettled], but ignores the retired servers.
+func (m *model) matchesSpec() bool {
 	servers := 0
 	for _, s := range m.servers {
-		if s.machine == nil && !s.isMember() {
+		if gone := s.machine == nil || s.isRetired(); gone && !s.isMember() {
 			continue
 		}
 		if !s.isActive() || s.machine.Spec.Version != m.controlPlane.Spec.Version || s.node == nil || !m.runsAPIServer(s) {
@@ -366,6 +372,7 @@ func (m *model) checkTermination(s *modelServer) {
 	if m.original.hasData(s) {
 		m.fail(dataDeleted)
 	}
+	m.checkVolumeKept(s)
 }
 
 func (m *model) isRestoring() bool { return m.record().Restores() }

@@ -15,6 +15,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/outdated"
+	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
 // plan is everything that a reconcile writes, except the credentials and the status. It is complete before the first write.
@@ -72,8 +73,13 @@ type plan struct {
 	// release is the list of Machines whose pre-terminate hook can now be removed. All of these Machines are being deleted.
 	release []*clusterv1.Machine
 
-	// handOver is the Machine that must move the virtual IP to a different server before its etcd member is removed, or nil.
-	handOver *clusterv1.Machine
+	// lastTasks lists the node tasks to run on deleted servers.
+	lastTasks []lastTask
+
+	retirement
+
+	// withheld holds the reason for each server that is not deleted because of its local volumes, by the name of its Machine.
+	withheld map[string]*refusal.Error
 
 	// withdraw is a pending etcd member removal to cancel, or nil.
 	withdraw *removal
@@ -134,6 +140,7 @@ const (
 // The planners run in the order of their precedence, and each sees the plan so far. Package operation decides which must wait.
 func decide(s *scope) plan {
 	p := plan{}
+	planRetirement(s, &p)
 	if p.restoring = planRestore(s, &p); p.restoring {
 		planInPlaceUpdate(s, &p)
 		planTokenRotation(s, &p)
@@ -215,7 +222,7 @@ func (p *plan) recordStep(memory *clusterState, now time.Time) {
 	case rotationAdvanced || p.update.Record != nil || updateTaskSucceeded:
 		memory.lastStep = now
 		p.requeue(nextStep)
-	case p.handOver != nil, p.remove != nil, len(p.release) > 0:
+	case len(p.lastTasks) > 0, p.remove != nil, len(p.release) > 0:
 		memory.lastStep = now
 	}
 }

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 
 	"sigs.k8s.io/cluster-api/util/conditions"
 
-	"github.com/capk3s/capk3s/bootstrap/rendered"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/restore"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
@@ -25,7 +25,13 @@ func planRestore(s *scope, p *plan) (exclusive bool) {
 	if s.requestedRestore() == nil && restore.PhaseOf(s.record) == restore.Idle {
 		return false
 	}
-	step := restore.Decide(s.restoreInput())
+	in := s.restoreInput()
+	step := restore.Decide(in)
+	for machine, hold := range in.Checks.VolumeHolds {
+		if slices.Contains(step.Waits, hold) {
+			p.awaitConsent(machine, hold)
+		}
+	}
 	p.record = step.Record
 	p.endReinit = step.EndReinit
 	p.discard = step.Discard
@@ -87,6 +93,7 @@ func restoreChecks(s *scope) restore.Checks {
 		TopologyVersionSettled:    topologyVersionSettled(s),
 		SpecFitsServers:           specFitsServers(s),
 		BootstrapDataFits:         restoredDataFits(s),
+		VolumeHolds:               s.restoreHolds(),
 		HostsReachable:            s.hosts.ForCleanup(s.hostsOf(s.Machines.Filter(s.etcd().NodeReady))),
 		HostAvailable:             s.hosts.ForSuccessor(s.hostsOf(s.Machines)),
 		APIReachable:              apiReachable(s),

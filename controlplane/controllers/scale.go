@@ -29,17 +29,21 @@ func planReplicas(s *scope, p *plan) {
 	case failedServer != nil:
 		planScaleDown(s, p, failedServer, outdated)
 	case len(s.Active()) > s.Replicas():
-		planSurplusServer(s, p, s.NextToDelete(s.etcd(), outdated), outdated)
+		planSurplusServer(s, p, s.nextToDelete(), outdated)
 	case s.LacksServer():
 		p.planCreate(s, scaleUp, machines.Creation{}, mayAddServer...)
 	case len(outdated) > 0 && s.MaxSurge() > 0:
 		// The new server is not created while its predecessor must stay, because etcd would keep an even number of members.
-		if !p.waitFor(scaleUp, p.volumesReleased(s, s.NextToDelete(s.etcd(), outdated))) {
+		if !p.waitFor(scaleUp, p.volumesReleased(s, s.nextToDelete())) {
 			p.planCreate(s, scaleUp, machines.Creation{}, mayAddServer...)
 		}
 	case len(outdated) > 0:
-		planReplacement(s, p, s.NextToDelete(s.etcd(), outdated), outdated)
+		planReplacement(s, p, s.nextToDelete(), outdated)
 	}
+}
+
+func (s *scope) nextToDelete() *clusterv1.Machine {
+	return s.NextToDelete(s.etcd(), s.replacedNext(), s.isKept)
 }
 
 func planScaleDown(s *scope, p *plan, machine *clusterv1.Machine, outdated collections.Machines) {
@@ -67,11 +71,14 @@ func planReplacement(s *scope, p *plan, machine *clusterv1.Machine, outdated col
 	if p.waitForRemoval(s, machine, outdated) || noSuccessor || keepsVolumes {
 		return
 	}
-	// A server that does not work loses nothing, and its host may never be usable again.
-	if s.etcd().NodeReady(machine) && p.waitFor(scaleDown, p.hostAvailable(s, collections.FromMachines(machine))) {
-		return
+	var noHost *refusal.Error
+	if s.etcd().NodeReady(machine) {
+		noHost = p.hostAvailable(s, collections.FromMachines(machine))
+	} else {
+		// A server that does not work loses only its volumes, and its host may never be usable again.
+		noHost = p.deadServerHasSuccessor(s, machine)
 	}
-	if !p.waitFor(scaleDown, p.keepsSnapshot(s, machine)) {
+	if !p.waitFor(scaleDown, noHost) && !p.waitFor(scaleDown, p.keepsSnapshot(s, machine)) {
 		p.planDelete(s, machine)
 	}
 }

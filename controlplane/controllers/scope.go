@@ -67,7 +67,7 @@ type scope struct {
 	retries        map[string]backoff.Retry
 	savingSnapshot bool
 	removalBase    string
-	handOverEnds   map[string]time.Time
+	lastTaskEnds   map[lastTaskKey]time.Time
 
 	credentials credentials.Result
 
@@ -122,7 +122,7 @@ func (r *Reconciler) newScope(group machines.Group) *scope {
 	s.savingSnapshot = s.memory.savingSnapshot.Load()
 	s.retries = s.memory.Retries.All(s.now)
 	s.removalBase = s.memory.removalBase
-	s.handOverEnds = s.memory.handOverEnds
+	s.lastTaskEnds = s.memory.lastTaskEnds
 	s.rotation.enabled = r.TokenRotation
 	s.rotation.results = s.memory.rotationResults
 	s.inPlace.enabled = r.InPlaceUpdates

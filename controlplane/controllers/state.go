@@ -68,8 +68,8 @@ type clusterState struct {
 	// unconfirmedSince is when a server first failed to confirm its CAs at the end of a rotation.
 	unconfirmedSince time.Time
 
-	// handOverEnds maps the name of a deleted Machine to the time from which its removal no longer waits for the virtual IP to move.
-	handOverEnds map[string]time.Time
+	// lastTaskEnds has the time from which each task of a deleted server is no longer tried.
+	lastTaskEnds map[lastTaskKey]time.Time
 
 	// lastStep is when an operation last completed a step.
 	lastStep time.Time

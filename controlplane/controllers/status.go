@@ -198,6 +198,7 @@ func (r *Reconciler) reportMachines(ctx context.Context, s *scope, p *plan) erro
 			s.setCondition(machine, c)
 		}
 		reportRemediated(p, machine)
+		reportConsent(p, machine)
 		if equality.Semantic.DeepEqual(before.Status, machine.Status) {
 			continue
 		}

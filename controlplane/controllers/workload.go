@@ -81,6 +81,7 @@ func (r *Reconciler) observe(ctx context.Context, s *scope) {
 	w := &s.workload
 	query := s.query(state.Phase)
 	*w = workload.Observe(ctx, s.remote, query)
+	s.omitRetiredNodes()
 	if query.ServerCA != "" && w.NodesErr == nil && !s.record.Restores() && len(s.Machines) > 1 {
 		s.readServerCAs(ctx, query.ServerCA)
 	}

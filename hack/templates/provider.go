@@ -56,7 +56,7 @@ type provider struct {
 	QuotedRanges bool `yaml:"quotedRanges"`
 	// ExistingHosts is true if the machines are a fixed set of hosts. The flavor then needs no spare host, and has no health checks.
 	ExistingHosts bool `yaml:"existingHosts"`
-	// InPlace is true if the flavor updates its hosts in place, and protects their local volumes. Other existing hosts get no class.
+	// InPlace is true if the flavor updates its hosts in place. Other existing hosts get no class.
 	InPlace bool `yaml:"inPlace"`
 
 	// Hosted describes the provider's hosted flavor. It is nil if there is none.

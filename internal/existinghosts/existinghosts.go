@@ -15,6 +15,10 @@ import (
 	"github.com/capk3s/capk3s/internal/spec/k3srelease"
 )
 
+// IsMachineKind reports whether an infrastructure machine of this kind runs on an existing host, with this project's provider or with
+// k0smotron.
+func IsMachineKind(kind string) bool { return kind == infrav1.MachineKind || kind == "RemoteMachine" }
+
 // HasAddress reports whether an IP address, in any spelling, is one of the host's own. It returns false for a name.
 func HasAddress(host *infrav1.KThreesSSHHost, address string) bool {
 	wanted, err := netip.ParseAddr(address)

@@ -86,10 +86,10 @@ func addWorkerControllers(ctx context.Context, mgr ctrl.Manager, o *options, clu
 	if err != nil {
 		return err
 	}
-	err = (&controlplanecontrollers.WorkerVolumesReconciler{
+	err = (&controlplanecontrollers.LocalVolumesReconciler{
 		Client:           mgr.GetClient(),
 		ClusterCache:     clusterCache,
-		Recorder:         eventlog.Recorder(mgr.GetEventRecorder("workervolumes"), mgr.GetLogger()),
+		Recorder:         eventlog.Recorder(mgr.GetEventRecorder("localvolumes"), mgr.GetLogger()),
 		WatchFilterValue: o.watchFilter,
 	}).SetupWithManager(ctx, mgr, controllerOptions)
 	if err != nil || !feature.Gates.Enabled(feature.InPlaceUpdates) {

@@ -18,7 +18,7 @@ func volume(claim, node string, replacements ...string) string {
 		{"matchExpressions":[{"key":"kubernetes.io/hostname","operator":"In","values":["` + node + `"]}]}]}}},"status":{"phase":"Bound"}}`)
 }
 
-func TestReplacement_NamesTheLocalVolumesThatItDeletes(t *testing.T) {
+func TestReplacement_SaysThatItWaitsForTheLocalVolumes(t *testing.T) {
 	t.Parallel()
 	volumes := []string{
 		volume("orders", "m0-node"), volume("kept", "a-worker"), volume("kept", "m0-node", "Bound", "Released"),
@@ -37,7 +37,7 @@ func TestReplacement_NamesTheLocalVolumesThatItDeletes(t *testing.T) {
 	env.Create(t, envtest.Secret(f.cluster, "c-kubeconfig", kubeconfig), envtest.Secret(upgraded.cluster, "c1-kubeconfig", kubeconfig))
 
 	assert.NotContains(t, f.run(t, "diff", "c", "-f", changedFile(t, envtest.Version, "")).out, "volume")
-	for _, want := range []string{"deletes the data of claim shop/orders, in the local volume pvc-1", "could not be listed"} {
+	for _, want := range []string{"will wait, because it has the local volumes of the claims shop/orders. To accept their loss, run: kubectl annotate machine m", "could not be listed"} {
 		for command, code := range map[string]int{
 			"diff c -f " + changedFile(t, "v1.36.4+k3s1", ""): 1,
 			"rollout restart c":                           0,

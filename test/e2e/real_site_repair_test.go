@@ -116,15 +116,19 @@ kubectl wait --for=condition=WaitingForConsent machine ` + worker + ` --timeout=
 		})
 		assert.Contains(c.t, getNamed(c.cluster, machineOf("pi3"), &clusterv1.Machine{}).Status.Addresses, clusterv1.MachineAddress{Type: clusterv1.MachineInternalIP, Address: "192.0.2.19"})
 	})
-	c.scenario(t, "a MachineHealthCheck remediates a server and a worker with volumes", func() {
+	c.scenario(t, "a MachineHealthCheck erases a server and a worker with volumes after consent", func() {
 		check := strings.NewReplacer("300", "30", `cluster.x-k8s.io/control-plane: ""`, "cluster.x-k8s.io/cluster-name: my-cluster").
 			Replace(readBlocks(c.t, "remediation.md", "Health checks").yaml[0])
 		c.runAsUser(saveAs("check.yaml", check) + "kubectl apply -f check.yaml")
-		worker := machineOf("pi4")
+		server, worker, data := machineOf("pi1"), machineOf("pi4"), c.volumeData("pi1")
 		replaces("pi1", func() {
 			c.runOn("host-1", "systemctl stop k3s")
 			c.runOn("host-4", "systemctl stop k3s-agent")
-			c.awaitMachineGone(worker)
+			c.awaitMessage(controlplanev1.WaitingForConsentCondition, "No host is free")
+			assert.Equal(c.t, data, c.volumeData("pi1"))
+			c.awaitNewHold(worker)
+			c.consent(worker)
+			c.consent(server)
 		})
 	})
 	c.scenario(t, "the deletion of the Cluster does not wait", func() {

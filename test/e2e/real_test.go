@@ -23,6 +23,8 @@ func TestReal(t *testing.T) {
 	t.Run("class", func(t *testing.T) { s.testClusterClass(t, testOneServerRotations, testRestoreBesideStoppedServer) })
 	t.Run("rotations", s.testRotations)
 	t.Run("failures", s.testServerFailures)
+	t.Run("volumes", s.testLocalVolumes)
+	t.Run("volumes-datastore", s.testLocalVolumesOnDatastore)
 	t.Run("held", s.testRestoreOverHeldServer)
 	t.Run("deletion", s.testDeletion)
 	t.Run("in-place", s.testOneServerInPlace)

@@ -19,6 +19,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/hack/checkout"
 	"github.com/capk3s/capk3s/pkg/plugin"
 	"github.com/capk3s/capk3s/test/environment"
@@ -44,6 +45,9 @@ func TestTakeover_AClusterOfClusterAPIK3sLivesOn(t *testing.T) {
 	_, err := at.Shell(t.Context(), wayBack)
 	require.NoError(t, err)
 	assert.Equal(t, specs, c.olderSpecs())
+	for _, machine := range c.machines() {
+		assert.NotContains(t, machine.Annotations, controlplanev1.DiskHookAnnotation, machine.Name)
+	}
 	for _, pod := range at.Operator() {
 		pod.Stop()
 	}

@@ -87,6 +87,9 @@ func runManager(t testing.TB, settings managerSettings) clustercache.ClusterCach
 	require.NoError(t, (&controlplanecontrollers.Reconciler{
 		Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), ClusterCache: workloads, Recorder: recorder, Clock: settings.clock,
 	}).SetupWithManager(ctx, mgr, options))
+	require.NoError(t, (&controlplanecontrollers.LocalVolumesReconciler{
+		Client: mgr.GetClient(), ClusterCache: workloads, Recorder: recorder, Clock: settings.clock,
+	}).SetupWithManager(ctx, mgr, options))
 	require.NoError(t, (&bootstrapcontrollers.Reconciler{
 		Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), Recorder: recorder,
 	}).SetupWithManager(ctx, mgr, options))

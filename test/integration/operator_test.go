@@ -25,6 +25,7 @@ type operator struct {
 
 	process      *process
 	controlPlane reconcile.Reconciler
+	volumes      reconcile.Reconciler
 	configs      reconcile.Reconciler
 	processes    int
 }
@@ -51,6 +52,7 @@ func (o *operator) restart() {
 	}
 	require.NoError(o, controlPlane.SetupWithManager(background, mgr, controller.Options{}))
 	o.controlPlane = controlPlane
+	o.volumes = &controlplanecontrollers.LocalVolumesReconciler{Client: uncached, ClusterCache: o.workloads, Recorder: recorder, Clock: &o.clock}
 	o.configs = &bootstrapcontrollers.Reconciler{Client: uncached, APIReader: uncached, Recorder: recorder}
 }
 
@@ -61,6 +63,7 @@ func (o *operator) step() {
 		o.restart()
 	}
 	o.reconcile(o.controlPlane, o.key())
+	o.reconcile(o.volumes, o.key())
 	for _, config := range list(o.fixture, &bootstrapv1.KThreesConfigList{}).Items {
 		o.reconcile(o.configs, client.ObjectKeyFromObject(&config))
 	}

@@ -101,9 +101,12 @@ func TestAlerts_FireForWhatTheyAreAbout(t *testing.T) {
 			want: []string{"CAPK3sSnapshotOverdue"},
 		},
 		"a rollout replaces no server": {is: rollingOut(1), want: []string{"CAPK3sRolloutStuck"}},
-		"a rollout goes on":            {was: rollingOut(1), is: rollingOut(2)},
-		"a provider doesn't answer":    {is: func(s *state) { s.up["bootstrap-k3s"] = 0 }, want: []string{"CAPK3sOperatorDown"}},
-		"a provider isn't there":       {is: func(s *state) { delete(s.up, "control-plane-k3s") }, want: []string{"CAPK3sOperatorDown"}},
+		"a deletion waits for consent": {
+			is: func(s *state) { s.values["capk3s_machine_waiting_for_consent"] = 1 }, want: []string{"CAPK3sMachineWaitingForConsent"},
+		},
+		"a rollout goes on":         {was: rollingOut(1), is: rollingOut(2)},
+		"a provider doesn't answer": {is: func(s *state) { s.up["bootstrap-k3s"] = 0 }, want: []string{"CAPK3sOperatorDown"}},
+		"a provider isn't there":    {is: func(s *state) { delete(s.up, "control-plane-k3s") }, want: []string{"CAPK3sOperatorDown"}},
 
 		"no server needs an update":   {is: updatingInPlace(metav1.ConditionFalse, controlplanev1.NotUpdatingReason)},
 		"an update is running":        {is: updatingInPlace(metav1.ConditionTrue, controlplanev1.UpdatingReason)},

@@ -107,6 +107,9 @@ func stateSamples(t *testing.T, obj client.Object) []sample {
 // description is what a registered metric says of itself, and has no other way to be asked for.
 var description = regexp.MustCompile(`^Desc{fqName: "(\w+)".* variableLabels: {([\w,]*)}}$`)
 
+// absent is the value of an operator's metric that has no series.
+const absent = -1
+
 // operatorSamples has one of each metric that the operator registers, about the control plane where it is about one.
 func operatorSamples(job string, values map[string]float64) []sample {
 	about := map[string]string{"namespace": "default", "name": "servers", "cluster_name": "example"}
@@ -118,7 +121,7 @@ func operatorSamples(job string, values map[string]float64) []sample {
 	var samples []sample
 	for d := range descriptions {
 		match := description.FindStringSubmatch(d.String())
-		if match == nil {
+		if match == nil || values[match[1]] == absent {
 			continue
 		}
 		names := []string{model.MetricNameLabel, match[1], "job", job}

@@ -72,7 +72,7 @@ func healthy(change func(*state)) state {
 			},
 		},
 		up:     map[string]float64{"bootstrap-k3s": 1, "control-plane-k3s": 1},
-		values: map[string]float64{"capk3s_etcd_database_size_bytes": 79, "capk3s_etcd_database_quota_bytes": 100},
+		values: map[string]float64{"capk3s_etcd_database_size_bytes": 79, "capk3s_etcd_database_quota_bytes": 100, "capk3s_machine_waiting_for_consent": absent},
 	}
 	if change != nil {
 		change(&s)

@@ -18,9 +18,6 @@ import (
 	"github.com/capk3s/capk3s/internal/existinghosts/hostscript"
 )
 
-// IsKind reports whether an infrastructure machine of that kind is an existing host. RemoteMachine belongs to k0smotron.
-func IsKind(kind string) bool { return kind == infrav1.MachineKind || kind == "RemoteMachine" }
-
 //go:embed run.sh
 var run string
 

@@ -57,6 +57,9 @@ const (
 	// RestoredCondition is true once the restore requested in spec.restore is complete. It is absent if no restore was requested.
 	RestoredCondition = "Restored"
 
+	// WaitingForConsentCondition is true while the local volumes of a server delay its deletion.
+	WaitingForConsentCondition = "WaitingForConsent"
+
 	// ReconciledCondition is false while the operator keeps failing with an error, which is in its message. It is absent otherwise.
 	ReconciledCondition = "Reconciled"
 
@@ -106,8 +109,12 @@ const (
 	// MachineEtcdMemberHealthyCondition is true when the Machine's etcd member is a healthy voter.
 	MachineEtcdMemberHealthyCondition = "EtcdMemberHealthy"
 
-	// MachineWaitingForConsentCondition exists only on a deleted worker, while its local volumes delay the deletion.
-	MachineWaitingForConsentCondition = "WaitingForConsent"
+	// MachineWaitingForConsentCondition exists only while the local volumes of a server or a worker delay its deletion.
+	MachineWaitingForConsentCondition = WaitingForConsentCondition
+
+	// MachineLocalVolumesRecordedCondition exists on one server while the workload cluster is unreachable, if the
+	// LocalVolumesAnnotation of each Machine was current when that outage began.
+	MachineLocalVolumesRecordedCondition = "LocalVolumesRecorded"
 )
 
 // These condition reasons are specific to this provider. The conditions also use standard reasons that Cluster API defines.
@@ -265,10 +272,14 @@ const (
 	// UpdateOverdueReason means that the result of an in-place update is unknown although its time limit has passed.
 	UpdateOverdueReason = "UpdateOverdue"
 
-	// LocalVolumesReason means that the deletion of a Machine waits, because its Node has bound local volumes.
+	// LocalVolumesReason means that the deletion of a Machine waits, because its Node has local volumes.
 	LocalVolumesReason = "LocalVolumes"
 	// LocalVolumesUnknownReason means that the deletion of a Machine waits, because its local volumes cannot be listed.
 	LocalVolumesUnknownReason = "LocalVolumesUnknown"
+	// NotWaitingReason means that no server waits for consent.
+	NotWaitingReason = "NotWaiting"
+	// ListedBeforeOutageReason means that the local volumes were listed just before the workload cluster became unreachable.
+	ListedBeforeOutageReason = "ListedBeforeOutage"
 
 	// WaitingForSuccessorReason means that a deleted control plane keeps its servers, because the Cluster is not being deleted.
 	WaitingForSuccessorReason = "WaitingForSuccessor"

@@ -78,15 +78,25 @@ const (
 	// since. The operator may delete such a Machine as soon as it is outdated, with every strategy.
 	FailedStartAnnotation = "controlplane.cluster.x-k8s.io/k3s-failed-start"
 
-	// ProtectLocalVolumesAnnotation makes the deletion of a Machine in a rollout or a scale-down wait while its Node has bound local
-	// volumes. Users set it to "true" in the Machines' template.
+	// ProtectLocalVolumesAnnotation lets a Machine be deleted with its local volumes, without the user's consent. Users set it to
+	// "false" in the Machines' template. With any other value, or without it, the deletion waits.
 	ProtectLocalVolumesAnnotation = "controlplane.cluster.x-k8s.io/k3s-protect-local-volumes"
 
 	// DeleteLocalVolumesAnnotation ends that wait. Users set it to "true" on the Machine.
 	DeleteLocalVolumesAnnotation = "controlplane.cluster.x-k8s.io/k3s-delete-local-volumes"
 
-	// LocalVolumesHookAnnotation is the pre-drain hook that the operator sets on workers with ProtectLocalVolumesAnnotation.
+	// LocalVolumesAnnotation on a protected Machine records the claims of its local volumes. It is absent if there are none.
+	LocalVolumesAnnotation = "controlplane.cluster.x-k8s.io/k3s-local-volumes"
+
+	// LocalVolumesHookAnnotation is the pre-drain hook of a protected worker. It keeps the worker's Pods running during the wait.
 	LocalVolumesHookAnnotation = clusterv1.PreDrainDeleteHookAnnotationPrefix + "/k3s-local-volumes"
+
+	// DiskHookAnnotation is the pre-terminate hook of every protected Machine. It keeps the Machine's disk during the wait.
+	DiskHookAnnotation = clusterv1.PreTerminateDeleteHookAnnotationPrefix + "/k3s-local-volumes"
+
+	// RetiredAnnotation marks a deleted server that has left the control plane, and remains only for its local volumes. It counts as
+	// no replica.
+	RetiredAnnotation = "controlplane.cluster.x-k8s.io/k3s-retired"
 
 	// RetryInPlaceUpdateAnnotation resumes a rollout that a failed in-place update has stopped. Users set it to "true" on the
 	// KThreesControlPlane or on a worker Machine, and the operator removes it.

@@ -30,13 +30,15 @@ func RemoveHook(machine *clusterv1.Machine) {
 }
 
 // WaitsForHook reports whether only this provider's pre-terminate hook still blocks a Machine's deletion. That is the case once
-// the Node is drained and all other controllers have removed their hooks.
+// the Node is drained and all other controllers have removed their hooks. The hook for local volumes does not count, because a server
+// leaves etcd although its disk is kept.
 func WaitsForHook(machine *clusterv1.Machine) bool {
 	if conditions.GetReason(machine, clusterv1.MachineDeletingCondition) != clusterv1.MachineDeletingWaitingForPreTerminateHookReason {
 		return false
 	}
 	for annotation := range machine.Annotations {
-		if strings.HasPrefix(annotation, clusterv1.PreTerminateDeleteHookAnnotationPrefix) && !slices.Contains(hooks, annotation) {
+		isOwn := slices.Contains(hooks, annotation) || annotation == controlplanev1.DiskHookAnnotation
+		if strings.HasPrefix(annotation, clusterv1.PreTerminateDeleteHookAnnotationPrefix) && !isOwn {
 			return false
 		}
 	}

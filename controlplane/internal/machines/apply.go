@@ -42,8 +42,9 @@ const (
 // Sync also sets each Machine's owner references to the control plane and the Cluster, which are missing after the Machine is
 // restored from a backup.
 func (w *Writer) Sync(ctx context.Context) error {
-	for _, name := range Names(w.Machines) {
-		if err := w.syncMachine(ctx, w.Machines[name]); err != nil {
+	all := w.WithRetired()
+	for _, name := range Names(all) {
+		if err := w.syncMachine(ctx, all[name]); err != nil {
 			return err
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
+	"github.com/capk3s/capk3s/internal/localvolume"
 	"github.com/capk3s/capk3s/internal/operation/inplace"
 	"github.com/capk3s/capk3s/internal/spec/clusternetwork"
 	"github.com/capk3s/capk3s/internal/spec/servermachine"
@@ -113,7 +114,7 @@ func (g *Group) Labels() map[string]string { return g.builder().Labels() }
 // again once it was removed from a deleted Machine.
 func (d *Desired) Annotations(machine *clusterv1.Machine) map[string]string {
 	annotations := copyMap(d.ControlPlane.Spec.MachineTemplate.ObjectMeta.Annotations)
-	if !d.Etcd.External {
+	if !d.Etcd.External && !localvolume.IsRetired(machine) {
 		annotations[controlplanev1.PreTerminateHookAnnotation] = ""
 	}
 	if machine.CreationTimestamp.IsZero() {
@@ -140,10 +141,10 @@ func (d *Desired) Annotations(machine *clusterv1.Machine) map[string]string {
 		annotations[clusterv1.MachineSkipRemediationAnnotation] = inplace.SkipRemediationValue
 	}
 	member := d.Etcd.MemberNameOf(machine)
-	if d.Record.Restores() && machine.Name != d.Record.Machine {
-		// This Machine predates the restore, so keep its etcd member annotation unchanged. MemberNameOf can match by IP address,
-		// and the restored server may have reused this Machine's address. MemberNameOf would then return the restored server's
-		// member.
+	predatesRestore := d.Record.Restores() && machine.Name != d.Record.Machine
+	if predatesRestore || localvolume.IsRetired(machine) {
+		// Keep the etcd member annotation unchanged. MemberNameOf can match by IP address, and a newer server may have reused
+		// this Machine's address. MemberNameOf would then return that server's member.
 		member = machine.Annotations[controlplanev1.EtcdMemberAnnotation]
 	}
 	if member != "" {

@@ -35,6 +35,10 @@ type Group struct {
 	// Machines are the control plane's Machines, including those that are being deleted.
 	Machines collections.Machines
 
+	// Retired holds the deleted servers that remain only for their local volumes. They are in Machines until
+	// [Group.SetRetiredAside] is called.
+	Retired collections.Machines
+
 	// Foreign holds the cluster's control plane Machines that are controlled by something other than this control plane.
 	Foreign collections.Machines
 

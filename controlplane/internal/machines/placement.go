@@ -23,9 +23,10 @@ func (g *Group) NextFailureDomain(outdated collections.Machines) string {
 //   - unhealthy Machines
 //   - Machines without a healthy etcd voter
 //   - Machines in the failure domain with the most servers
+//   - Machines for which kept is false, because their deletion need not wait for the user
 //   - Machines that do not hold K3s's etcd Lease
 //   - the oldest Machine
-func (g *Group) NextToDelete(view *etcd.View, outdated collections.Machines) *clusterv1.Machine {
+func (g *Group) NextToDelete(view *etcd.View, outdated collections.Machines, kept collections.Func) *clusterv1.Machine {
 	eligible := g.Active()
 	prefer := func(preferred collections.Func) bool {
 		some := eligible.Filter(preferred)
@@ -42,6 +43,7 @@ func (g *Group) NextToDelete(view *etcd.View, outdated collections.Machines) *cl
 		prefer(collections.Not(view.IsHealthyVoter))
 	}
 	eligible = g.inFullestDomain(eligible)
+	prefer(collections.Not(kept))
 	// Avoid the server that holds K3s's etcd Lease, because it performs all etcd member removals. After removing its own member,
 	// it could not report the result, and further removals would stall for 45 seconds until the Lease expires.
 	prefer(collections.Not(view.HoldsLease))

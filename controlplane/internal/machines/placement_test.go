@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/collections"
 )
 
 func TestNextToDelete_BreaksTiesBetweenFailureDomainsByLeaseAndAge(t *testing.T) {
@@ -22,7 +23,7 @@ func TestNextToDelete_BreaksTiesBetweenFailureDomainsByLeaseAndAge(t *testing.T)
 			}
 			// A choice that depends on map order could pass once by chance.
 			for range 100 {
-				require.Equal(t, tc.want, d.NextToDelete(d.Etcd, nil).Name)
+				require.Equal(t, tc.want, d.NextToDelete(d.Etcd, nil, collections.HasDeletionTimestamp).Name)
 			}
 		})
 	}

@@ -67,7 +67,7 @@ func (g *Group) RestartingWorkers(ctx context.Context, reader client.Reader, now
 	if err != nil {
 		return nil, err
 	}
-	return all.Difference(g.Machines).Filter(collections.ActiveMachines, func(machine *clusterv1.Machine) bool {
+	return all.Difference(g.WithRetired()).Filter(collections.ActiveMachines, func(machine *clusterv1.Machine) bool {
 		return inplace.Parse(machine.Annotations[controlplanev1.InPlaceUpdateAnnotation]).Exclusive(now)
 	}), nil
 }

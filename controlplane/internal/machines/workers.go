@@ -29,7 +29,7 @@ func (g *Group) Workers(ctx context.Context, reader client.Reader) ([]string, er
 	if err != nil {
 		return nil, err
 	}
-	names := Names(all.Difference(g.Machines))
+	names := Names(all.Difference(g.WithRetired()))
 	if !feature.Gates.Enabled(feature.MachinePool) {
 		return names, nil
 	}
@@ -87,7 +87,7 @@ func (g *Group) JoiningWorkers(ctx context.Context, reader client.Reader, now ti
 		return nil, err
 	}
 	joining := collections.New()
-	for _, machine := range all.Difference(g.Machines).Filter(collections.ActiveMachines, collections.Not(collections.HasNode())) {
+	for _, machine := range all.Difference(g.WithRetired()).Filter(collections.ActiveMachines, collections.Not(collections.HasNode())) {
 		config, err := readWorkerConfig(ctx, reader, machine)
 		if err != nil {
 			return nil, err

@@ -145,6 +145,9 @@ func (w *Writer) AssignRole(ctx context.Context, machine *clusterv1.Machine, rol
 // Delete deletes a Machine and records an event with the given reason and explanation. The pre-terminate hook keeps the
 // server running until [Writer.Release] is called.
 func (w *Writer) Delete(ctx context.Context, machine *clusterv1.Machine, reason, explanation string) error {
+	if err := w.protectDisk(ctx, machine); err != nil {
+		return err
+	}
 	deleted, err := w.Deleter.Delete(ctx, machine)
 	if client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("deleting Machine %s: %w", machine.Name, err)

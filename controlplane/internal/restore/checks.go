@@ -1,7 +1,9 @@
 package restore
 
 import (
+	"maps"
 	"path"
+	"slices"
 	"strings"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -31,6 +33,9 @@ type Checks struct {
 	SpecFitsServers   *refusal.Error
 	BootstrapDataFits *refusal.Error
 
+	// VolumeHolds has an error for each server whose local volumes must not be deleted, by the name of its Machine.
+	VolumeHolds map[string]*refusal.Error
+
 	// HostsReachable passes if the existing hosts of all working servers can be erased. Such a server would otherwise keep running
 	// without a Machine. HostAvailable passes if a new server can get a host once all servers are deleted.
 	HostsReachable, HostAvailable hostpool.Verdict
@@ -58,6 +63,14 @@ func (in *Input) checkStart() []*refusal.Error {
 		c.NoRecentCreateFailure, c.TopologyVersionSettled, in.Catalog.CheckRequest(), in.Catalog.CheckCAs(in.Certificates),
 		in.tokenOpensSnapshot(), in.snapshotSurvivesCleanup(),
 	)
+}
+
+// checkVolumes returns the consent that is missing for the local volumes of the previous servers.
+func (in *Input) checkVolumes() (holds []*refusal.Error) {
+	for _, machine := range slices.Sorted(maps.Keys(in.Checks.VolumeHolds)) {
+		holds = append(holds, in.Checks.VolumeHolds[machine])
+	}
+	return holds
 }
 
 // checkDiscard returns the failed checks that prevent a restore from deleting running servers.

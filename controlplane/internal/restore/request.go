@@ -2,6 +2,7 @@ package restore
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -10,6 +11,7 @@ import (
 
 	"github.com/capk3s/capk3s/controlplane/internal/credentials"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
@@ -58,7 +60,7 @@ func (p *planner) planStartOfRestore() (exclusive bool) {
 		return true
 	}
 
-	if p.waitFor(append(p.checkStart(), p.previousServersGone(), p.trialPossible())...) {
+	if p.waitFor(append(slices.Concat(p.checkStart(), p.checkVolumes()), p.previousServersGone(), p.trialPossible())...) {
 		// The request may be a leftover in the manifest of a new cluster.
 		if len(p.Machines) == 0 && !p.Record.Served {
 			p.waitFor(refusal.New(machines.ClusterLostReason, "To create a new cluster instead, remove spec.restore"))
@@ -79,7 +81,15 @@ func (p *planner) planDiscardOfRunningServers() (exclusive bool) {
 		return p.waitFor(refusal.New(UnverifiedReason, "Waiting to verify the restore: %v", p.VerifyErr))
 	}
 	if failures := p.checkDiscard(); verifies && len(failures) > 0 {
-		rejection = joinMessages(failures) + nothingDeleted
+		rejection = strings.Join(messagesOf(failures), ". ") + nothingDeleted
+	}
+	if holds := p.checkVolumes(); verifies && rejection == "" && len(holds) > 0 {
+		// The cluster works, so a request must not block its repairs until the user decides.
+		onlyUnknown := !slices.ContainsFunc(holds, func(hold *refusal.Error) bool { return !hold.Waiting })
+		if onlyUnknown {
+			return p.waitFor(holds...)
+		}
+		rejection = "The local volumes of the servers need consent" + nothingDeleted + "\n" + text.Bullets(messagesOf(holds))
 	}
 	if verifies && rejection == "" {
 		switch blocked := p.checkHosts(p.Checks.HostsReachable, p.Checks.HostAvailable); {
@@ -105,12 +115,12 @@ func (p *planner) planDiscardOfRunningServers() (exclusive bool) {
 	return p.waitFor(refusal.New(PreviousServersReason, "Waiting for the previous servers to be deleted"))
 }
 
-func joinMessages(failures []*refusal.Error) string {
+func messagesOf(failures []*refusal.Error) []string {
 	messages := make([]string, len(failures))
 	for i, failure := range failures {
 		messages[i] = failure.Message
 	}
-	return strings.Join(messages, ". ")
+	return messages
 }
 
 // whyKeepData returns a message that explains why a restore must not delete the running servers, or "" if it may delete them.

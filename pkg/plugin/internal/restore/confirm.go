@@ -15,9 +15,9 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
-
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/localvolume"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 	"github.com/capk3s/capk3s/pkg/snapshot"
@@ -47,6 +47,24 @@ func warnOfHeldServers(ctx context.Context, s *target.Scope, f *restoreFlags, ou
 	slices.Sort(held)
 	fmt.Fprintf(out, "Warning: %s: the servers of these deleted Machines may still be running, with all data written since the snapshot: %s. %s\n",
 		cluster, strings.Join(held, ", "), effect)
+}
+
+// warnOfVolumes names the claims that a restore would delete. It reads only the operator's records, because the cluster is usually
+// unreachable. [warnOfHeldServers] reports a failure to list the Machines.
+func warnOfVolumes(ctx context.Context, s *target.Scope, out io.Writer) {
+	machines, _ := s.Machines(ctx, client.HasLabels{clusterv1.MachineControlPlaneLabel})
+	for i := range machines {
+		machine := &machines[i]
+		claims := localvolume.Recorded(machine)
+		if claims == "" {
+			continue
+		}
+		warning := fmt.Sprintf("the restore deletes Machine %s with the local volumes of the claims %s", machine.Name, claims)
+		if !localvolume.HasConsent(machine) {
+			warning += ". It does not start until you accept their loss with: " + localvolume.ConsentCommand(machine)
+		}
+		fmt.Fprintf(out, "Warning: %s: %s\n", client.ObjectKeyFromObject(s.Cluster), output.OneLine(warning))
+	}
 }
 
 // confirmRestore lists the clusters and snapshots, warns about the data loss, and prompts for confirmation.

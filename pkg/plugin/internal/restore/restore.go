@@ -130,6 +130,7 @@ func restoreSnapshots(ctx context.Context, c *cli.Env, cmd *cobra.Command, f *re
 		default:
 			wanted = append(wanted, s)
 			warnOfHeldServers(ctx, s, f, cmd.ErrOrStderr())
+			warnOfVolumes(ctx, s, cmd.ErrOrStderr())
 			if isRestoring(s, c.Now()) {
 				fmt.Fprintf(cmd.ErrOrStderr(), "%s: a different restore is in progress: %s\n", client.ObjectKeyFromObject(s.Cluster),
 					output.OneLine(conditions.GetMessage(s.KThrees(), controlplanev1.RestoredCondition)))

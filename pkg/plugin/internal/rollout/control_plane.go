@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/annotations"
 
+	"github.com/capk3s/capk3s/internal/localvolume"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 )
@@ -24,7 +25,13 @@ func (s serverGroup) volumeWarnings(ctx context.Context) []string {
 	if s.RestartsServers() {
 		return nil
 	}
-	return s.VolumeWarnings(ctx, util.IsControlPlaneMachine)
+	warnings := s.VolumeWarnings(ctx, func(machine *clusterv1.Machine) bool {
+		return util.IsControlPlaneMachine(machine) && machine.DeletionTimestamp.IsZero()
+	})
+	if len(warnings) > 0 && !s.UpdatesInPlace() {
+		warnings = append(warnings, "a restart replaces each server with its local volumes. "+localvolume.InPlaceAdvice)
+	}
+	return warnings
 }
 
 func (s serverGroup) restart(ctx context.Context, now time.Time, suggestStatus bool) (*output.Change, error) {

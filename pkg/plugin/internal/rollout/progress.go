@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/localvolume"
 	"github.com/capk3s/capk3s/internal/operation/inplace"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
@@ -81,6 +82,9 @@ func (r *rolloutState) count() rolloutCounts {
 	counts := rolloutCounts{Desired: r.desired}
 	for i := range r.machines {
 		machine := &r.machines[i]
+		if localvolume.IsRetired(machine) {
+			continue
+		}
 		if r.isOld(machine) {
 			counts.Old++
 			continue
@@ -202,6 +206,7 @@ var detailConditions = []metav1.Condition{
 	{Type: clusterv1.ScalingUpCondition, Status: metav1.ConditionFalse},
 	{Type: clusterv1.ScalingDownCondition, Status: metav1.ConditionFalse},
 	{Type: clusterv1.RemediatingCondition, Status: metav1.ConditionFalse},
+	{Type: controlplanev1.WaitingForConsentCondition, Status: metav1.ConditionFalse},
 	{Type: controlplanev1.SpecValidCondition, Status: metav1.ConditionTrue},
 	{Type: controlplanev1.ResourcesReadyCondition, Status: metav1.ConditionTrue},
 	{Type: controlplanev1.TokenAvailableCondition, Status: metav1.ConditionTrue},
@@ -242,7 +247,10 @@ func (r *rolloutState) details() []string {
 	// Add each Machine's Deleting message, because no other condition names the Pods that block a drain.
 	for i := range r.machines {
 		if c := conditions.Get(&r.machines[i], controlplanev1.MachineWaitingForConsentCondition); c != nil {
-			details = append(details, output.OneLine(c.Message))
+			// A control plane's conditions may already have this message.
+			if message := output.OneLine(c.Message); !slices.ContainsFunc(details, func(d string) bool { return strings.Contains(d, message) }) {
+				details = append(details, message)
+			}
 		} else if c := conditions.Get(&r.machines[i], clusterv1.MachineDeletingCondition); c != nil && c.Status == metav1.ConditionTrue && c.Message != "" {
 			details = append(details, "Machine "+r.machines[i].Name+": "+output.OneLine(c.Message))
 		}

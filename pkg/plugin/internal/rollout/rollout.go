@@ -22,7 +22,7 @@ type rollable interface {
 	pause(ctx context.Context) (*output.Change, error)
 	resume(ctx context.Context) (*output.Change, error)
 
-	// volumeWarnings names the volumes that a restart deletes.
+	// volumeWarnings names the volumes for which a restart waits, or that it deletes.
 	volumeWarnings(ctx context.Context) []string
 
 	// readRollout returns the current state of the rollout. It reads the object before its Machines or Pods, so that those are at
@@ -70,6 +70,9 @@ func restartCommand(c *cli.Env) *cobra.Command {
 current time. Servers are replaced one at a time, and workers according to their rollout strategy. The join token and the
 certificate authorities do not change. The command fails if the object is paused, is being deleted, or has a rollout.after in
 the future. It also fails if the rollout requires a free existing host, and the pool has none.
+
+A Machine with local volumes is not deleted until you consent. Before it changes anything, the command names those Machines
+and their claims.
 
 With the rollout strategy InPlace and the fallback Never, no server is replaced. K3s restarts on one server at a time, and
 Pods keep running. A restart does not run the bootstrap commands again, and does not apply new data in a referenced Secret.

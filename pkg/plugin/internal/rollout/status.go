@@ -48,18 +48,17 @@ func (p *rolloutProgress) Text(w io.Writer) error {
 // changesSince returns the progress lines that differ from the previous state.
 func (p *rolloutProgress) changesSince(previous *rolloutProgress, palette output.Palette) string {
 	name := fmt.Sprintf("%s %q", strings.ToLower(p.Kind), p.Name)
-	if p.Complete {
-		return fmt.Sprintf("%s %s\n", name, palette.Paint(output.Green, "successfully rolled out"))
-	}
-	if p.Stopped {
-		return fmt.Sprintf("%s %s: %s\n", name, palette.Paint(output.Red, "rollout has stopped"), p.Message)
-	}
 	lines := &strings.Builder{}
-	if p.Message != previous.Message {
+	switch {
+	case p.Complete:
+		fmt.Fprintf(lines, "%s %s\n", name, palette.Paint(output.Green, "successfully rolled out"))
+	case p.Stopped:
+		return fmt.Sprintf("%s %s: %s\n", name, palette.Paint(output.Red, "rollout has stopped"), p.Message)
+	case p.Message != previous.Message:
 		fmt.Fprintf(lines, "Waiting for %s rollout to finish: %s\n", name, p.Message)
 	}
 	for _, detail := range p.Details {
-		if !slices.Contains(previous.Details, detail) {
+		if p.Complete || !slices.Contains(previous.Details, detail) {
 			fmt.Fprintf(lines, "  %s\n", detail)
 		}
 	}

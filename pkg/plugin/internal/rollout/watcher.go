@@ -10,7 +10,9 @@ import (
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/cluster-api/util/conditions"
 
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
@@ -101,6 +103,9 @@ func (w *rolloutWatcher) read(ctx context.Context, r target.Reference) (*rollout
 	progress.Machines, progress.Message, progress.Stopped = state.count(), state.waitsFor(w.now()), state.stopped != ""
 	if progress.Complete = progress.Message == ""; !progress.Complete {
 		progress.Details = state.details()
+	} else {
+		// A retired server does not delay a rollout, but still needs a decision.
+		progress.Details = output.SeenMessages{}.Next(conditions.GetMessage(state.object, controlplanev1.WaitingForConsentCondition))
 	}
 	return progress, nil
 }

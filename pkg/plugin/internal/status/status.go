@@ -13,10 +13,10 @@ import (
 	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
-	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
-
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/localvolume"
 	"github.com/capk3s/capk3s/internal/spec/encryption"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 )
 
@@ -140,6 +140,8 @@ func readStatus(ctx context.Context, s *target.Scope, now time.Time) (*status, e
 	if err != nil {
 		return nil, err
 	}
+	// A retired server has left etcd. The condition WaitingForConsent names it.
+	machines = slices.DeleteFunc(machines, func(machine clusterv1.Machine) bool { return localvolume.IsRetired(&machine) })
 	result.Servers, result.Hosted = serversOf(machines, cp.ExternalDatastore), hostedStatusOf(cp, pods)
 	result.Etcd, result.Token = etcdOf(cp.Object, result.Servers, cp.ExternalDatastore), cp.Token
 	if result.Etcd.Members > 0 && s.Cluster.Spec.ControlPlaneEndpoint.IsValid() {

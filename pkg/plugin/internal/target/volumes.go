@@ -1,13 +1,13 @@
 package target
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/tools/clientcmd"
@@ -23,41 +23,40 @@ import (
 // volumesTimeout keeps an unreachable cluster from delaying a command that only warns.
 const volumesTimeout = 10 * time.Second
 
-// VolumeWarnings returns a warning for each bound local volume on the Node of an affected Machine. A failure to check is a
-// warning too. The scope needs no control plane.
-func (s *Scope) VolumeWarnings(ctx context.Context, affected func(*clusterv1.Machine) bool) []string {
+// VolumeWarnings returns a warning for each affected Machine that has local volumes. It says whether the deletion will wait. If the
+// workload cluster is unreachable, the claims are those that the operator has recorded. The scope needs no control plane.
+func (s *Scope) VolumeWarnings(ctx context.Context, affected func(*clusterv1.Machine) bool) (warnings []string) {
 	machines, err := s.Machines(ctx, &client.ListOptions{})
-	machineOf := map[string]*clusterv1.Machine{}
+	machines = slices.DeleteFunc(machines, func(machine clusterv1.Machine) bool {
+		mayHaveVolumes := machine.Status.NodeRef.IsDefined() || localvolume.Recorded(&machine) != ""
+		return !mayHaveVolumes || !affected(&machine)
+	})
+	var claims localvolume.Claims
+	if len(machines) > 0 {
+		claims, err = s.listClaims(ctx)
+	}
 	for i := range machines {
-		if machine := &machines[i]; machine.Status.NodeRef.IsDefined() && affected(machine) {
-			machineOf[machine.Status.NodeRef.Name] = machine
+		machine := &machines[i]
+		if names := cmp.Or(claims[machine.Status.NodeRef.Name], localvolume.Recorded(machine)); names != "" {
+			warnings = append(warnings, output.OneLine(volumeWarning(machine, names)))
 		}
-	}
-	var volumes []corev1.PersistentVolume
-	if len(machineOf) > 0 {
-		volumes, err = s.listVolumes(ctx)
-	}
-	if err != nil {
-		return []string{"replacing a Machine deletes its local-path volumes, which could not be listed: " + output.OneLine(err.Error())}
-	}
-	var warnings []string
-	for i := range volumes {
-		volume, isLocal := localvolume.Of(&volumes[i])
-		machine := machineOf[volume.Node]
-		if !isLocal || machine == nil {
-			continue
-		}
-		warning := fmt.Sprintf("replacing or removing Machine %s deletes the data of claim %s, in the local volume %s", machine.Name, volume.Claim, volume.Name)
-		if localvolume.Protects(machine.Annotations) && !localvolume.HasConsent(machine) {
-			warning += ". Its deletion waits until you run: " + localvolume.ConsentCommand(machine)
-		}
-		warnings = append(warnings, output.OneLine(warning))
 	}
 	slices.Sort(warnings)
+	if err != nil {
+		warnings = append(warnings, "a Machine's local volumes are deleted with it, and could not be listed: "+output.OneLine(err.Error()))
+	}
 	return warnings
 }
 
-func (s *Scope) listVolumes(ctx context.Context) ([]corev1.PersistentVolume, error) {
+func volumeWarning(machine *clusterv1.Machine, claims string) string {
+	if !localvolume.Protects(machine.Annotations) || localvolume.HasConsent(machine) {
+		return fmt.Sprintf("replacing or removing Machine %s deletes the local volumes of the claims %s", machine.Name, claims)
+	}
+	return fmt.Sprintf("the deletion of Machine %s will wait, because it has the local volumes of the claims %s. To accept their loss, run: %s",
+		machine.Name, claims, localvolume.ConsentCommand(machine))
+}
+
+func (s *Scope) listClaims(ctx context.Context) (localvolume.Claims, error) {
 	// This reader rejects a kubeconfig that would run a command or read a file on the user's computer.
 	content, err := kubeconfig.FromSecret(ctx, certs.NewKubeconfigReader(s.Client), client.ObjectKeyFromObject(s.Cluster))
 	if err != nil {
@@ -77,5 +76,11 @@ func (s *Scope) listVolumes(ctx context.Context) ([]corev1.PersistentVolume, err
 	if err != nil {
 		return nil, err
 	}
-	return list.Items, nil
+	var volumes []localvolume.Volume
+	for i := range list.Items {
+		if volume, isLocal := localvolume.Of(&list.Items[i]); isLocal {
+			volumes = append(volumes, volume)
+		}
+	}
+	return localvolume.ClaimsByNode(volumes), nil
 }

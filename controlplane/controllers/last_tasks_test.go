@@ -52,25 +52,25 @@ func TestDecide_RemovesAMemberOnceItsHandOverHasEnded(t *testing.T) {
 			s := scopeWithLeavingVirtualIP(3)
 			s.remote = fixedTasks{fixedRunner: tc.runner}
 			p := decide(s)
-			require.NotNil(t, p.handOver)
+			require.Len(t, p.lastTasks, 1)
 			assert.Nil(t, p.remove)
 
-			s.handOverVirtualIP(t.Context(), p.handOver)
-			s.handOverEnds = s.memory.handOverEnds
+			s.runLastTask(t.Context(), p.lastTasks[0])
+			s.lastTaskEnds = s.memory.lastTaskEnds
 			assert.Equal(t, tc.waits, decide(s).remove == nil)
 
-			s.now = s.now.Add(handOverTimeout)
+			s.now = s.now.Add(lastTaskTimeout)
 			assert.NotNil(t, decide(s).remove)
 		})
 	}
 }
 
 func TestDecide_HandsNothingOverFromADeadOrSoleServer(t *testing.T) {
-	assert.Nil(t, decide(scopeWithLeavingVirtualIP(1)).handOver)
+	assert.Empty(t, decide(scopeWithLeavingVirtualIP(1)).lastTasks)
 
 	s := scopeWithLeavingVirtualIP(3)
 	s.workload.Nodes["m0"].Status.Conditions = nil
 	p := decide(s)
-	assert.Nil(t, p.handOver)
+	assert.Empty(t, p.lastTasks)
 	assert.NotNil(t, p.remove)
 }
