@@ -171,6 +171,10 @@ func planRequeue(s *scope, p *plan) {
 	for _, refused := range s.credentials.Refusals() {
 		p.requeue(cmp.Or(refused.RetryAfter, slowPoll))
 	}
+	if bootstrapDataRenders(s) != nil {
+		// The user's Secrets are not watched.
+		p.requeue(slowPoll)
+	}
 	p.requeue(pollInterval(s))
 	p.requeue(healthInterval(s, p))
 	p.requeue(s.etcdGraceLeft())

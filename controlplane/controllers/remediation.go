@@ -108,6 +108,9 @@ func mayRemediate(s *scope, machine *clusterv1.Machine, record machines.Remediat
 		// The cluster is not initialized yet, so deleting its first server loses no data.
 		return nil
 	}
+	if failure := bootstrapDataRenders(s); failure != nil {
+		return deferred("%s", failure.Message)
+	}
 	return mayLoseServer(s, machine)
 }
 

@@ -103,7 +103,6 @@ func restoreChecks(s *scope) restore.Checks {
 
 // readRestoreFacts probes the endpoint and validates the spec for a pending restore request.
 func (r *Reconciler) readRestoreFacts(ctx context.Context, s *scope) {
-	spec := &s.ControlPlane.Spec
 	facts := &s.restore
 	facts.EndpointResponds = workload.EndpointResponds(ctx, s.remote)
 	facts.Connected = s.remote.Connected(ctx)
@@ -111,8 +110,7 @@ func (r *Reconciler) readRestoreFacts(ctx context.Context, s *scope) {
 		facts.VerifyErr = errors.New("the spec has not been validated yet")
 		return
 	}
-	// The cache holds only labeled Secrets, so the user's Secrets are read from the API server.
-	facts.SpecProblem, facts.VerifyErr = rendered.CheckWithSecrets(ctx, r.APIReader, s.ControlPlane.Namespace, &spec.KThreesConfigSpec, spec.Version)
+	facts.SpecProblem, facts.VerifyErr = r.render(ctx, s)
 }
 
 // findRequestedSnapshot confirms that the snapshot is still in the bucket, if the restore would delete running servers.

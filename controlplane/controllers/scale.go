@@ -35,7 +35,7 @@ func planReplicas(s *scope, p *plan) {
 	case len(outdated) > 0 && s.MaxSurge() > 0:
 		// The new server is not created while its predecessor must stay, because etcd would keep an even number of members.
 		if !p.waitFor(scaleUp, p.volumesReleased(s, s.nextToDelete())) {
-			p.planCreate(s, scaleUp, machines.Creation{}, mayAddServer...)
+			p.planCreate(s, scaleUp, machines.Creation{}, append([]check{bootstrapDataRenders}, mayAddServer...)...)
 		}
 	case len(outdated) > 0:
 		planReplacement(s, p, s.nextToDelete(), outdated)

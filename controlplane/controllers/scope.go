@@ -78,13 +78,17 @@ type scope struct {
 	rotation rotationFacts
 	inPlace  inPlaceFacts
 
-	dataSize dataSize
+	rendering rendering
+	dataSize  dataSize
 
 	// hosts is nil unless the servers use existing hosts, and a rollout or a restore is about to delete one.
 	hosts *hostpool.Pool
 
-	// volumes is empty unless a rollout or a scale-down may delete a server whose local volumes are protected.
+	// volumes is empty unless a rollout, a scale-down or a restore may delete a server whose local volumes are protected.
 	volumes localVolumes
+
+	// retiredNodes holds the Nodes of the retired servers, by the name of the Machine.
+	retiredNodes map[string]*corev1.Node
 
 	// probes holds the health that the etcd members reported. probesInterruptedSince is copied from [clusterState].
 	probes                 etcdprobe.Results

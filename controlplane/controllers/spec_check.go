@@ -42,6 +42,7 @@ func (r *Reconciler) checkSpec(ctx context.Context, s *scope) error {
 			return fmt.Errorf("validating the KThreesConfig of KThreesControlPlane %s with a dry run: %w", s.ControlPlane.Name, err)
 		}
 	}
+	r.readRendering(ctx, s)
 	r.readDataSize(ctx, s)
 	c := specValidCondition(s, rejected)
 	changed := last == nil || last.Message != c.Message

@@ -15,6 +15,7 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/restore"
 	"github.com/capk3s/capk3s/internal/spec/k3srelease"
 	"github.com/capk3s/capk3s/internal/spec/speccheck"
+	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/internal/token/tokenprobe"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
@@ -22,12 +23,13 @@ import (
 )
 
 // Before a rollout deletes a working server, the checks in this file verify that its successor can be created. A restore uses some of
-// them too. They do not apply to a remediation, or to a Machine that the user has deleted. A check that cannot be made passes.
+// them too. They do not apply to a Machine that the user has deleted. A check of the size or of the hosts passes if it cannot be made.
 
 // mayCreateSuccessor lists the checks for a server that joins the cluster after its predecessor was deleted. [plan.hostAvailable]
 // follows them.
 var mayCreateSuccessor = []check{
-	tokenAvailable, tokenOpensDatastore, certificatesAvailable, endpointInCertificates, templateExists, specValid, upgradePathSafe, joiningDataFits,
+	tokenAvailable, tokenOpensDatastore, certificatesAvailable, endpointInCertificates, templateExists, specValid, upgradePathSafe,
+	bootstrapDataRenders, joiningDataFits,
 }
 
 // tokenOpensDatastore fails after "k3s token rotate" on a server. The running servers then still accept the previous token, but no
@@ -38,6 +40,36 @@ func tokenOpensDatastore(s *scope) *refusal.Error {
 		return nil
 	}
 	return tokenprobe.DatastoreDrift(token.SecretName(s.Cluster.Name))
+}
+
+// rendering is the result of rendering bootstrap data from the spec and its Secrets. It is zero unless a server may be replaced.
+type rendering struct {
+	// problem is what the user must correct, and err is a failure to read a Secret.
+	problem, err error
+}
+
+// readRendering renders the data of a successor if a rollout or a remediation is due.
+func (r *Reconciler) readRendering(ctx context.Context, s *scope) {
+	if len(s.toReplace()) > 0 || len(s.Unhealthy()) > 0 {
+		s.rendering.problem, s.rendering.err = r.render(ctx, s)
+	}
+}
+
+// render reads the user's Secrets from the API server, because the cache holds only labeled Secrets.
+func (r *Reconciler) render(ctx context.Context, s *scope) (problem, err error) {
+	spec := &s.ControlPlane.Spec
+	return rendered.CheckWithSecrets(ctx, r.APIReader, s.ControlPlane.Namespace, &spec.KThreesConfigSpec, spec.Version)
+}
+
+// bootstrapDataRenders fails if a new server would get no bootstrap data, such as for a Secret that a move has left behind.
+func bootstrapDataRenders(s *scope) *refusal.Error {
+	switch {
+	case s.rendering.problem != nil:
+		return refusal.New(renderingReason, "Cannot render bootstrap data from spec.kthreesConfigSpec: %v", s.rendering.problem)
+	case s.rendering.err != nil:
+		return refusal.New(renderingReason, "Failed to read the Secrets of spec.kthreesConfigSpec: %s", text.APIError(s.rendering.err))
+	}
+	return nil
 }
 
 // dataSize says why the bootstrap data of a joining or a restored server is too large for its cloud. Each field is empty if it fits.

@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -89,6 +90,41 @@ func TestDecide_ContinuesARolloutOnlyIfTheTokenOpensTheDatastore(t *testing.T) {
 		encryptDatastore(s, "rotated")
 		assert.Zero(t, decide(s).machineChange, name)
 		assert.Equal(t, controlplanev1.TokenDriftedReason, s.credentialsReport().TokenCondition().Reason)
+	}
+}
+
+func TestDecide_ReplacesNoServerWhileASecretOfItsSuccessorIsMissing(t *testing.T) {
+	for name, newScope := range map[string]func() *scope{
+		"maxSurge 0": func() *scope { return newRollout(0) },
+		"maxSurge 1": func() *scope { return newRollout(1) },
+		"a remediation": func() *scope {
+			s := testScope(3)
+			markUnhealthy(s, "m1")
+			return s
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newScope()
+			spec := bootstrapv1.KThreesConfigSpec{Files: []bootstrapv1.File{{
+				Path: "/etc/site.conf", ContentFrom: bootstrapv1.FileSource{Secret: bootstrapv1.SecretFileSource{Name: "site", Key: "conf"}},
+			}}}
+			s.ControlPlane.Spec.KThreesConfigSpec = spec
+			for _, config := range s.Configs {
+				config.Spec = spec
+			}
+			api := fake.NewClientBuilder().Build()
+			r := &Reconciler{APIReader: api}
+			r.readRendering(t.Context(), s)
+			p := decide(s)
+			assert.Zero(t, p.machineChange)
+			assert.Contains(t, rollingOutCondition(s, &p).Message+remediatingCondition(s, &p).Message, "Secret site")
+			assert.Positive(t, p.requeueAfter)
+
+			secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "site"}, Data: map[string][]byte{"conf": []byte("a")}}
+			require.NoError(t, api.Create(t.Context(), secret))
+			r.readRendering(t.Context(), s)
+			assert.NotZero(t, decide(s).machineChange)
+		})
 	}
 }
 
