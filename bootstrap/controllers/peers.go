@@ -9,6 +9,8 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/collections"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/capk3s/capk3s/internal/localvolume"
 )
 
 // readPeers returns the IP addresses of the cluster's other servers. Internal addresses come first, and
@@ -36,7 +38,8 @@ func (r *Reconciler) readPeers(ctx context.Context, s *scope) ([]netip.Addr, err
 	return peers, nil
 }
 
-// listServers returns the control plane Machines of a cluster, including those that are being deleted.
+// listServers returns the control plane Machines of a cluster, including those that are being deleted. It omits retired
+// servers, which have left the cluster.
 func (r *Reconciler) listServers(ctx context.Context, cluster *clusterv1.Cluster) (*clusterv1.MachineList, error) {
 	servers := &clusterv1.MachineList{}
 	err := r.Client.List(ctx, servers, client.InNamespace(cluster.Namespace),
@@ -44,5 +47,6 @@ func (r *Reconciler) listServers(ctx context.Context, cluster *clusterv1.Cluster
 	if err != nil {
 		return nil, fmt.Errorf("listing the servers of Cluster %s: %w", cluster.Name, err)
 	}
+	servers.Items = slices.DeleteFunc(servers.Items, func(server clusterv1.Machine) bool { return localvolume.IsRetired(&server) })
 	return servers, nil
 }

@@ -277,7 +277,7 @@ func (r *Reconciler) saveSnapshot(ctx context.Context, s *scope, name string, se
 // with the API server that the plan is not stale, because two such servers would form two separate clusters.
 func (r *Reconciler) createMachine(ctx context.Context, s *scope, c *machines.Creation) error {
 	if c.First {
-		if own, foreign, err := s.List(ctx, r.APIReader); err != nil || len(own)+len(foreign) > 0 {
+		if own, foreign, err := s.List(ctx, r.APIReader); err != nil || len(own.Difference(s.Retired))+len(foreign) > 0 {
 			return err
 		}
 	}

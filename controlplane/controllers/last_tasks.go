@@ -4,6 +4,7 @@ import (
 	"context"
 	_ "embed"
 	"maps"
+	"strconv"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -23,8 +24,8 @@ const (
 	// lastTaskTimeout limits the delay of a member's removal if a task neither succeeds nor fails, such as during a slow image pull.
 	lastTaskTimeout = 20 * time.Second
 
-	// stopOnDatastoreTimeout is longer, because no change waits for that task.
-	stopOnDatastoreTimeout = 10 * time.Minute
+	// stopRetryInterval is the time between two attempts to stop a retired server. No change waits for that task.
+	stopRetryInterval = 5 * time.Minute
 )
 
 //go:embed stop_k3s.sh
@@ -87,16 +88,23 @@ func (p *plan) planLastTasks(s *scope, machine *clusterv1.Machine) *refusal.Erro
 	return wait
 }
 
-// planStopOnDatastore stops K3s on a retired server of an external datastore, once a different server is ready.
+// planStopOnDatastore stops K3s on a retired server of an external datastore, once a different server is ready. It tries again for
+// as long as that server runs.
 func (p *plan) planStopOnDatastore(s *scope, machine *clusterv1.Machine) {
-	node := s.retiredNodes[machine.Name]
-	running := node != nil && k3s.NodeReady(node) == metav1.ConditionTrue
-	if !running || !localvolume.IsHeld(machine) || len(s.Active().Filter(s.etcd().IsHealthy)) == 0 {
+	if !s.stillRuns(machine) || !localvolume.IsHeld(machine) || len(s.Active().Filter(s.etcd().IsHealthy)) == 0 {
 		return
 	}
-	if p.planLastTask(s, lastTask{Task: stopTask, machine: machine, node: node, timeout: stopOnDatastoreTimeout, doneWhenRunning: true}) {
-		p.requeue(slowPoll)
-	}
+	p.requeue(slowPoll)
+	task := lastTask{Task: stopTask, machine: machine, node: s.retiredNodes[machine.Name], timeout: stopRetryInterval, doneWhenRunning: true}
+	// A host keeps the result of a task, so each attempt has its own ID.
+	task.ID += "-" + strconv.FormatInt(s.now.Truncate(stopRetryInterval).Unix(), 10)
+	p.planLastTask(s, task)
+}
+
+// stillRuns reports whether a retired server has a ready Node.
+func (s *scope) stillRuns(retired *clusterv1.Machine) bool {
+	node := s.retiredNodes[retired.Name]
+	return node != nil && k3s.NodeReady(node) == metav1.ConditionTrue
 }
 
 // runLastTask starts or polls a task. A failure is only logged: it lengthens a failover, or lets a server rejoin that is then removed
@@ -105,7 +113,9 @@ func (s *scope) runLastTask(ctx context.Context, task lastTask) {
 	ends := map[lastTaskKey]time.Time{task.key(): s.now.Add(task.timeout)}
 	maps.Copy(ends, s.memory.lastTaskEnds)
 	servers := s.WithRetired()
-	maps.DeleteFunc(ends, func(key lastTaskKey, _ time.Time) bool { return servers[key.machine] == nil })
+	maps.DeleteFunc(ends, func(key lastTaskKey, end time.Time) bool {
+		return servers[key.machine] == nil || s.now.Sub(end) > time.Hour
+	})
 	s.memory.lastTaskEnds = ends
 
 	var status nodetask.Status

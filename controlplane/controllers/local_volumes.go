@@ -43,7 +43,7 @@ func (s *scope) protectsVolumes(machine *clusterv1.Machine) bool {
 
 // readLocalVolumes lists the volumes if a rollout, a scale-down or a restore may delete a protected server.
 func (s *scope) readLocalVolumes(ctx context.Context) {
-	if len(s.WithRetired().Filter(s.protectsVolumes)) == 0 || !s.mayDeleteServer() {
+	if len(s.Machines.Filter(s.protectsVolumes)) == 0 || !s.mayDeleteServer() {
 		return
 	}
 	if s.volumes.err = s.workload.NodesErr; s.volumes.err != nil {
@@ -73,10 +73,9 @@ func (s *scope) volumesHold(machine *clusterv1.Machine, advice string) *refusal.
 	}
 	recordsCurrent := len(s.WithRetired().Filter(func(m *clusterv1.Machine) bool { return localvolume.ConfirmsRecords(s.Cluster, m) })) > 0
 	return localvolume.Hold(machine, localvolume.Evidence{
-		Listed:   s.volumes.claims[nodeName],
-		Complete: s.volumes.err == nil || recordsCurrent,
-		// The scope omits the Nodes of retired servers.
-		NodeMissing: node == nil && s.workload.NodesErr == nil && dataKept(s) == nil && !localvolume.IsRetired(machine),
+		Listed:      s.volumes.claims[nodeName],
+		Complete:    s.volumes.err == nil || recordsCurrent,
+		NodeMissing: node == nil && s.workload.NodesErr == nil && dataKept(s) == nil,
 	}, advice)
 }
 
@@ -141,11 +140,10 @@ func (p *plan) awaitConsent(machine string, hold *refusal.Error) *refusal.Error 
 	return hold
 }
 
-// restoreHolds returns the consent that a restore lacks, by the name of the Machine. That includes retired servers, because the
-// restored cluster may not know their volumes.
+// restoreHolds returns the consent that a restore lacks, by the name of the Machine.
 func (s *scope) restoreHolds() map[string]*refusal.Error {
 	holds := map[string]*refusal.Error{}
-	for name, machine := range s.WithRetired() {
+	for name, machine := range s.Machines {
 		neverServed := name == s.record.Machine && !s.record.Served
 		released := !machine.DeletionTimestamp.IsZero() && !metav1.HasAnnotation(machine.ObjectMeta, controlplanev1.DiskHookAnnotation)
 		if neverServed || released {
@@ -192,6 +190,10 @@ func consentCondition(s *scope) metav1.Condition {
 	if len(withoutHost) > 0 && slices.ContainsFunc(servers.UnsortedList(), localvolume.IsHeld) {
 		messages = append(messages, "No host is free for "+text.Machines(withoutHost)+", because a deleted server keeps its host until then. "+
 			"Add a host to the pool, or give the consent")
+	}
+	if running := s.Retired.Filter(s.stillRuns); len(running) > 0 && !s.embeddedEtcd() {
+		messages = append(messages, "K3s still runs on "+text.Machines(running)+", with the tokens and CAs that it started with. "+
+			"If the operator does not stop it within minutes, run there: systemctl disable --now k3s")
 	}
 	c.Status = metav1.ConditionTrue
 	c.Message = text.Bullets(messages)

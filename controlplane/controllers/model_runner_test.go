@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 
 	"github.com/capk3s/capk3s/internal/nodetask"
 )
@@ -46,7 +47,7 @@ func (modelRunner) status(s *modelServer) (nodetask.Status, error) {
 }
 
 func (r modelRunner) Run(_ context.Context, host nodetask.Host, task nodetask.Task) (nodetask.Status, error) {
-	if task.ID == stopTask.ID {
+	if strings.HasPrefix(task.ID, stopTask.ID) {
 		return r.m.requestStop(r.m.server(host.Node)), nil
 	}
 	s, err := r.exec(host)

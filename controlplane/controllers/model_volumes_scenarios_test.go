@@ -11,6 +11,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
 )
 
 // startWithVolumes returns three old servers without a MachineHealthCheck. On a cloud, they have no volumes yet. configure runs
@@ -195,4 +196,68 @@ func TestSimulate_KeepsAnOldServerThatRestartsDuringAnUpdateInPlace(t *testing.T
 	require.Empty(t, c.broken, c.report(1))
 	require.True(t, c.reached[outdatedServerProbedInRestart])
 	require.Equal(t, initial, c.servers)
+}
+
+// loseServersBesideRetired retires a server with a volume, and then destroys all others.
+func loseServersBesideRetired(t *testing.T) (c *scenario, retired *modelServer) {
+	t.Helper()
+	c = startWithVolumes(t, silentCloud, func(*model) {})
+	retired = c.giveVolume(c.servers[0])
+	c.deleteByUser(retired)
+	c.await("the replacement", func() bool { return retired.isRetired() && c.matchesSpec() })
+	c.pause(5 * time.Minute)
+	for _, s := range c.servers {
+		if s != retired {
+			s.lostAt = c.now
+		}
+	}
+	c.pause(5 * time.Minute)
+	return c, retired
+}
+
+func TestSimulate_RestoresBesideARetiredServer(t *testing.T) {
+	c, retired := loseServersBesideRetired(t)
+	c.restoreSnapshot()
+	c.pause(time.Hour)
+	require.Empty(t, c.broken, c.report(1))
+	assert.Equal(t, 1, c.restores, c.controller.waitsFor())
+	assert.True(t, retired.isRetired() && retired.stopsAt.IsZero())
+}
+
+func TestSimulate_InitializesAgainBesideARetiredServer(t *testing.T) {
+	for name, consents := range map[string]bool{"with consent": true, "without consent": false} {
+		t.Run(name, func(t *testing.T) {
+			c, retired := loseServersBesideRetired(t)
+			previous := slices.Clone(c.servers)
+			for _, s := range previous {
+				c.deleteByUser(s)
+				s.membership = removedFromEtcd
+			}
+			if consents {
+				c.giveConsent(retired)
+			}
+			c.controlPlane.Annotations[controlplanev1.AllowInitAnnotation] = "true"
+			isNew := func(s *modelServer) bool { return !slices.Contains(previous, s) }
+			// The model does not allow the next step, which is a second cluster.
+			for end := c.now.Add(time.Hour); c.broken == "" && c.now.Before(end) && !slices.ContainsFunc(c.servers, isNew); {
+				c.step()
+			}
+			require.Empty(t, c.broken, c.report(1))
+			assert.True(t, slices.ContainsFunc(c.servers, isNew), c.controller.waitsFor())
+			assert.False(t, c.controller.advises(machines.ClusterLostReason, controlplanev1.AllowInitAnnotation), "the annotation is already set")
+		})
+	}
+}
+
+// K3s keeps serving from the datastore, with the token and the CAs that it started with.
+func TestSimulate_KeepsTryingToStopARetiredServerOfADatastore(t *testing.T) {
+	c := startWithVolumes(t, silentCloud, (*model).useExternalDatastore)
+	retired := c.giveVolume(c.servers[0])
+	c.deleteByUser(retired)
+	c.await("the task", func() bool { return retired.stopRequested })
+	// The task has failed, for example because the host has rebooted.
+	retired.stopRequested, retired.switchedOff = false, false
+	c.pause(2 * time.Hour)
+	require.Empty(t, c.broken, c.report(1))
+	assert.False(t, c.runs(retired), "K3s still runs, and no condition says so: %v", c.controller.waitsFor())
 }

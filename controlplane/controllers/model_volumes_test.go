@@ -184,7 +184,16 @@ func (m *model) connectForVolumes(context.Context, *clusterv1.Cluster) (volumeho
 	if !m.controller.connected {
 		return nil, clustercache.ErrClusterNotConnected
 	}
-	return modelWorkload{m}, nil
+	return modelVolumesWorkload{modelWorkload{m}}, nil
+}
+
+// modelVolumesWorkload is read only after the volumes were listed, so its requests do not fail.
+type modelVolumesWorkload struct{ modelWorkload }
+
+func (w modelVolumesWorkload) ClusterUID(context.Context) (types.UID, error) { return w.m.uid, nil }
+
+func (w modelVolumesWorkload) AllNodes(context.Context) ([]corev1.Node, error) {
+	return nodeObjects(w.m.nodes()), nil
 }
 
 // modelVolumesAPI is the client of that controller. It has only the servers.

@@ -25,6 +25,9 @@ import (
 // checkSpec sets the SpecValid condition, which lists what the user must correct before a server is created. A new message is
 // also recorded as a warning event.
 func (r *Reconciler) checkSpec(ctx context.Context, s *scope) error {
+	// The plan needs these results even if the dry run fails.
+	r.readRendering(ctx, s)
+	r.readDataSize(ctx, s)
 	last := conditions.Get(s.ControlPlane, controlplanev1.SpecValidCondition)
 	var rejected error
 	// Whenever metadata.generation changes, validate the spec by creating a KThreesConfig in dry-run mode. The dry run is needed
@@ -42,8 +45,6 @@ func (r *Reconciler) checkSpec(ctx context.Context, s *scope) error {
 			return fmt.Errorf("validating the KThreesConfig of KThreesControlPlane %s with a dry run: %w", s.ControlPlane.Name, err)
 		}
 	}
-	r.readRendering(ctx, s)
-	r.readDataSize(ctx, s)
 	c := specValidCondition(s, rejected)
 	changed := last == nil || last.Message != c.Message
 	if c.Status == metav1.ConditionFalse && changed {

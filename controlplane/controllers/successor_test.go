@@ -1,6 +1,8 @@
 package controllers
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"testing"
 	"time"
@@ -8,12 +10,17 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/client-go/tools/events"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -243,4 +250,28 @@ func TestDecide_KeepsAServerWhoseHostCannotRunTheNewVersion(t *testing.T) {
 			assert.Contains(t, waitMessages(p), "Host h0 has cgroup v1")
 		}
 	}
+}
+
+// After a move, the status is empty, so the spec is validated again. The webhook of KThreesConfigs may not respond yet.
+func TestDecide_ReplacesNoServerIfAFailedDryRunSkipsTheRendering(t *testing.T) {
+	s := newRollout(0)
+	spec := bootstrapv1.KThreesConfigSpec{Files: []bootstrapv1.File{{
+		Path: "/etc/site.conf", ContentFrom: bootstrapv1.FileSource{Secret: bootstrapv1.SecretFileSource{Name: "site", Key: "conf"}},
+	}}}
+	s.ControlPlane.Spec.KThreesConfigSpec = spec
+	for _, config := range s.Configs {
+		config.Spec = spec
+	}
+	s.ControlPlane.Status.Conditions = nil
+	down := apierrors.NewInternalError(errors.New("failed calling webhook"))
+	api := fake.NewClientBuilder().WithInterceptorFuncs(interceptor.Funcs{
+		Create: func(context.Context, client.WithWatch, client.Object, ...client.CreateOption) error { return down },
+		Apply: func(context.Context, client.WithWatch, runtime.ApplyConfiguration, ...client.ApplyOption) error {
+			return down
+		},
+	}).Build()
+	r := &Reconciler{Client: api, APIReader: api, Recorder: &events.FakeRecorder{}}
+	require.ErrorIs(t, r.checkSpec(t.Context(), s), down)
+	// [Reconciler.run] continues after that error.
+	assert.False(t, decide(s).delete != nil, "a server is deleted although Secret site is missing")
 }

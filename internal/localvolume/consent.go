@@ -1,9 +1,8 @@
 package localvolume
 
 import (
-	"cmp"
 	"fmt"
-	"time"
+	"regexp"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -27,26 +26,6 @@ func HasConsent(machine *clusterv1.Machine) bool {
 // ConsentCommand returns the command that allows the deletion of a Machine's local volumes.
 func ConsentCommand(machine *clusterv1.Machine) string {
 	return fmt.Sprintf("kubectl annotate machine %s -n %s %s=true", machine.Name, machine.Namespace, controlplanev1.DeleteLocalVolumesAnnotation)
-}
-
-// Recorded returns the claims that a Machine had when they were last listed, or "".
-func Recorded(machine *clusterv1.Machine) string {
-	return machine.Annotations[controlplanev1.LocalVolumesAnnotation]
-}
-
-// sameOutage is how much later than the operator Cluster API may notice an outage.
-const sameOutage = 2 * time.Minute
-
-// ConfirmsRecords reports whether a server's status confirms that the records of all Machines were current when the present outage
-// began. A move or a restore of the management cluster drops that status.
-func ConfirmsRecords(cluster *clusterv1.Cluster, machine *clusterv1.Machine) bool {
-	confirmed := conditions.GetLastTransitionTime(machine, controlplanev1.MachineLocalVolumesRecordedCondition)
-	if confirmed == nil {
-		return false
-	}
-	// The cluster may have recovered and failed again while the operator was not running.
-	connectionChanged := conditions.GetLastTransitionTime(cluster, clusterv1.ClusterRemoteConnectionProbeCondition)
-	return connectionChanged == nil || connectionChanged.Sub(confirmed.Time) < sameOutage
 }
 
 // IsHeld reports whether a hook keeps the disk of a deleted Machine, and the user was asked for consent.
@@ -84,11 +63,8 @@ type Evidence struct {
 // Hold returns why the deletion of a protected Machine must wait, or nil. advice is a sentence on the effects of the wait or on
 // the alternatives.
 func Hold(machine *clusterv1.Machine, evidence Evidence, advice string) *refusal.Error {
-	// A cloud's controller deletes the Node of an instance that is gone. A user can delete any Node, so the infrastructure provider
-	// must agree. An existing host keeps its disk in any case.
-	instanceGone := evidence.NodeMissing && !existinghosts.IsMachineKind(machine.Spec.InfrastructureRef.Kind) &&
-		conditions.IsFalse(machine, clusterv1.MachineInfrastructureReadyCondition)
-	switch claims := cmp.Or(evidence.Listed, Recorded(machine)); {
+	instanceGone := evidence.NodeMissing && reportsInstanceGone(machine)
+	switch claims := claimsOf(machine, evidence.Listed); {
 	case !NeedsConsent(machine), instanceGone:
 		return nil
 	case claims != "":
@@ -99,6 +75,18 @@ func Hold(machine *clusterv1.Machine, evidence Evidence, advice string) *refusal
 			"To delete them without that check, run: %s", machine.Name, ConsentCommand(machine))
 	}
 	return nil
+}
+
+// instanceGoneWords matches the reasons and messages with which infrastructure providers report a deleted instance, such as
+// InstanceTerminated. Cluster API's contract has no such reason, and a stopped instance is not ready either.
+var instanceGoneWords = regexp.MustCompile(`(?i)terminated|deleted|not ?found|does ?not ?exist`)
+
+// reportsInstanceGone is not enough alone, because the words can refer to a different object. A missing Node is not enough either,
+// because users delete Nodes. An existing host keeps its disk in any case.
+func reportsInstanceGone(machine *clusterv1.Machine) bool {
+	ready := conditions.Get(machine, clusterv1.MachineInfrastructureReadyCondition)
+	notReady := ready != nil && ready.Status == metav1.ConditionFalse
+	return notReady && instanceGoneWords.MatchString(ready.Reason+" "+ready.Message) && !existinghosts.IsMachineKind(machine.Spec.InfrastructureRef.Kind)
 }
 
 // InPlaceAdvice names the alternative to a rollout that replaces servers.

@@ -72,3 +72,13 @@ func TestConfirmsRecords_OnlyForTheSameOutage(t *testing.T) {
 		assert.Equal(t, want, ConfirmsRecords(cluster, machine), "Cluster API's connection changed %s later", later)
 	}
 }
+
+func TestUpdateRecord_KeepsTheClaimsThatReplacedDataLacks(t *testing.T) {
+	assert.Empty(t, UpdateRecord("n/a", "", false))
+
+	kept := UpdateRecord("n/a, n/b", "n/a", true)
+	assert.Equal(t, "n/a, n/b"+beforeReplacement, kept)
+	for listed, want := range map[string]string{"": kept, "n/a": kept, "n/a, n/b": "n/a, n/b", "n/a, n/b, n/c": "n/a, n/b, n/c"} {
+		assert.Equal(t, want, UpdateRecord(kept, listed, false), listed)
+	}
+}

@@ -116,7 +116,8 @@ func (p Parsed) State(facts Facts) State {
 func (p Parsed) servedOrLost(facts Facts, reason string) State {
 	for _, machine := range facts.Machines {
 		_, server := machine.Labels[clusterv1.MachineControlPlaneLabel]
-		if server && machine.Labels[clusterv1.ClusterNameLabel] == facts.Cluster.Name && hasBootstrapData(machine) {
+		_, retired := machine.Annotations[controlplanev1.RetiredAnnotation]
+		if server && !retired && machine.Labels[clusterv1.ClusterNameLabel] == facts.Cluster.Name && hasBootstrapData(machine) {
 			return State{Phase: Served, Reason: reason}
 		}
 	}

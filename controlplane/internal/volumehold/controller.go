@@ -165,6 +165,7 @@ func (r *Reconciler) read(ctx context.Context, cluster *clusterv1.Cluster) (*fac
 	}
 	if record := initialization.Parse(controlPlane).Record; record != nil {
 		f.restoring = record.Restores()
+		f.clusterUID = record.ClusterUID
 		if !record.Served {
 			f.neverServed = record.Machine
 		}

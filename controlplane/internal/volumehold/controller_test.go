@@ -18,6 +18,7 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/localvolume"
 	"github.com/capk3s/capk3s/internal/remote/isolation"
+	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
@@ -216,4 +217,74 @@ func TestReconcile_ExportsTheClaimsOfAWaitingMachine(t *testing.T) {
 	f.annotate(controlplanev1.DeleteLocalVolumesAnnotation, "true")
 	f.pass(2 * retryInterval)
 	assert.False(t, waitingMachines.DeleteLabelValues(f.cluster.Namespace, "c", "w", "shop/orders"))
+}
+
+// The snapshot has the worker's Node, but is older than its volume. Nobody has consented to the loss of that volume.
+func TestReconcile_KeepsAHeldWorkerAfterARestoreHasCompleted(t *testing.T) {
+	const restore = `{"machine":"restored","served":true,"restore":{"snapshot":"s","requestedAt":"2027-01-01T00:00:00Z"`
+	f := newFixture(t)
+	f.reconcile()
+	f.delete(f.machine)
+	require.Equal(t, []string{drainHook, diskHook}, f.reconcile())
+
+	controlPlane := envtest.ControlPlane(f.cluster, func(cp *controlplanev1.KThreesControlPlane) {
+		cp.Annotations = map[string]string{controlplanev1.InitializedAnnotation: restore + `}}`}
+	})
+	env.Create(t, controlPlane)
+	f.deleteVolume()
+	require.Equal(t, []string{drainHook, diskHook}, f.reconcile(), "during the restore")
+
+	f.update(controlPlane, func() {
+		controlPlane.Annotations[controlplanev1.InitializedAnnotation] = restore + `,"result":"` + string(initialization.RestoreCompleted) + `"}}`
+	})
+	require.NoError(t, initialization.Parse(controlPlane).Err)
+	f.reconcile()
+	f.finishDrain()
+	assert.Contains(t, f.reconcile(), diskHook, "after the restore")
+}
+
+// Without a quorum, the last server still responds to Cluster API's probe. The user stops it later, as a restore requires.
+func TestReconcile_ConfirmsTheRecordsIfClusterAPINoticesTheOutageLate(t *testing.T) {
+	f := newFixture(t)
+	f.makeServer()
+	f.deleteVolume()
+	f.reconcile()
+	f.failure = context.DeadlineExceeded
+	f.pass(10 * time.Minute)
+	require.True(t, localvolume.ConfirmsRecords(f.cluster, f.machine))
+
+	f.failure = clustercache.ErrClusterNotConnected
+	f.updateStatus(f.cluster, func() {
+		conditions.Set(f.cluster, metav1.Condition{
+			Type: clusterv1.ClusterRemoteConnectionProbeCondition, Status: metav1.ConditionFalse, Reason: "ProbeFailed",
+			LastTransitionTime: metav1.NewTime(f.clock.Now()),
+		})
+	})
+	f.pass(5 * time.Minute)
+	assert.True(t, localvolume.ConfirmsRecords(f.cluster, f.machine), "the operator has watched the whole outage")
+}
+
+// The user stops a held instance, and deletes its Node so that its Pods can move. The disk still exists.
+func TestReconcile_KeepsAStoppedInstanceWhoseNodeIsDeleted(t *testing.T) {
+	f := newFixture(t)
+	f.reconcile()
+	f.delete(f.machine)
+	f.finishDrain()
+	f.setCondition(clusterv1.MachineInfrastructureReadyCondition, metav1.ConditionFalse, "InstanceStopped")
+	require.Contains(t, f.reconcile(), diskHook)
+
+	f.delete(f.node)
+	assert.Contains(t, f.reconcile(), diskHook)
+}
+
+func TestReconcile_KeepsARecordWhileTheEndpointServesAnEmptyCluster(t *testing.T) {
+	f := newFixture(t)
+	env.Create(t, envtest.ControlPlane(f.cluster, func(cp *controlplanev1.KThreesControlPlane) {
+		cp.Annotations = map[string]string{controlplanev1.InitializedAnnotation: `{"served":true,"clusterUID":"previous"}`}
+	}))
+	f.reconcile()
+	f.deleteVolume()
+	f.delete(f.machine)
+	f.finishDrain()
+	assert.Equal(t, []string{drainHook, diskHook}, f.reconcile())
 }

@@ -37,10 +37,11 @@ const (
 	requestTimeout = 15 * time.Second
 )
 
-// Workload is the part of [workload.Cluster] that the controller uses.
+// Workload has the reads that the controller sends to a workload cluster. [workload.Remote] implements it.
 type Workload interface {
 	LocalVolumes(ctx context.Context) ([]localvolume.Volume, error)
 	AllNodes(ctx context.Context) ([]corev1.Node, error)
+	ClusterUID(ctx context.Context) (types.UID, error)
 }
 
 // observation is the result of reading the workload cluster. The zero value changes no record, and releases no Machine.
@@ -51,6 +52,9 @@ type observation struct {
 	// nodes is valid if nodesListed is true. The Nodes are listed only if a decision needs them.
 	nodes       []corev1.Node
 	nodesListed bool
+
+	// differentCluster is true if the endpoint no longer serves the recorded cluster. It is read together with the Nodes.
+	differentCluster bool
 
 	// responds is true if the workload cluster has responded, even with an error.
 	responds bool
@@ -137,9 +141,14 @@ func list(ctx context.Context, remote Workload, f *facts) (observation, error) {
 		return observation{}, err
 	}
 	o := observation{claims: localvolume.ClaimsByNode(volumes), responds: true}
-	if o.nodesListed = slices.ContainsFunc(f.machines, o.needsNode); o.nodesListed {
-		o.nodes, err = remote.AllNodes(ctx)
+	if o.nodesListed = slices.ContainsFunc(f.machines, o.needsNode); !o.nodesListed {
+		return o, nil
 	}
+	if o.nodes, err = remote.AllNodes(ctx); err != nil || f.clusterUID == "" {
+		return o, err
+	}
+	uid, err := remote.ClusterUID(ctx)
+	o.differentCluster = uid != f.clusterUID
 	return o, err
 }
 

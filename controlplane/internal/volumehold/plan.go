@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/annotations"
@@ -33,6 +34,9 @@ type facts struct {
 	// restoring is true during the restore of an etcd snapshot, which can lack volumes that the disks have.
 	restoring bool
 
+	// clusterUID is the recorded UID of the Namespace kube-system, or empty.
+	clusterUID types.UID
+
 	// neverServed is the name of a first or restored server that has not accepted requests, and so has no volumes. It may be empty.
 	neverServed string
 
@@ -49,8 +53,9 @@ type desired struct {
 	// hold says why the deletion waits, or is nil. It is not reported before the deletion, when the control plane owns the condition.
 	hold *refusal.Error
 
-	// witness is true if the Machine confirms that the records were current when the outage began.
-	witness bool
+	// witness is true if the Machine confirms that the records were current when the outage began. renews is true if it does not
+	// do so yet, or only for an earlier stage of the outage.
+	witness, renews bool
 }
 
 func newestFirst(a, b *clusterv1.Machine) int {
@@ -96,17 +101,20 @@ func (f *facts) witness() *clusterv1.Machine {
 
 // plan returns the desired state of a Machine.
 func (f *facts) plan(machine *clusterv1.Machine, witness bool) desired {
-	d := desired{witness: witness}
+	d := desired{witness: witness, renews: witness && !f.confirmsRecords(machine)}
 	if !f.isProtected(machine) {
 		return d
 	}
 	evidence := f.evidence(machine)
-	d.claims = evidence.Listed
-	// A list shows that the volumes are gone only if it is from the cluster that the Machine has joined, with its current data.
-	mayOmitVolumes := f.claims == nil || evidence.NodeMissing || f.restoring
-	if d.claims == "" && mayOmitVolumes {
-		d.claims = localvolume.Recorded(machine)
+	// A snapshot, or a different cluster, can lack a Node or a volume that still exists.
+	dataReplaced := f.restoring || f.differentCluster
+	switch d.claims = localvolume.Recorded(machine); {
+	case dataReplaced, f.claims != nil && !evidence.NodeMissing:
+		d.claims = localvolume.UpdateRecord(d.claims, evidence.Listed, dataReplaced)
+	case d.claims == "":
+		d.claims = evidence.Listed
 	}
+	evidence.NodeMissing = evidence.NodeMissing && !dataReplaced
 	isServer := util.IsControlPlaneMachine(machine)
 	if machine.DeletionTimestamp.IsZero() {
 		// A server must be drained and leave etcd although its disk is kept.
@@ -120,10 +128,8 @@ func (f *facts) plan(machine *clusterv1.Machine, witness bool) desired {
 
 	advice := "The worker still counts as a replica, so it is not replaced in the meantime"
 	if isServer {
-		advice = "The server is replaced in the meantime, and its disk is kept"
+		advice = "Its disk is kept, but the server leaves the cluster"
 	}
-	// A snapshot can be older than a Node.
-	evidence.NodeMissing = evidence.NodeMissing && !f.restoring
 	recorded := machine.DeepCopy()
 	setAnnotation(recorded, controlplanev1.LocalVolumesAnnotation, d.claims, d.claims != "")
 	d.hold = localvolume.Hold(recorded, evidence, advice)

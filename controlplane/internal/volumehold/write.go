@@ -21,7 +21,8 @@ func (r *Reconciler) patch(ctx context.Context, machine *clusterv1.Machine, d de
 	deleted := !machine.DeletionTimestamp.IsZero()
 	newHold := d.hold != nil && d.hold.Message != conditions.GetMessage(machine, waiting)
 	holdEnded := deleted && d.hold == nil && conditions.Has(machine, waiting)
-	if newHold || holdEnded || d.witness != conditions.Has(machine, controlplanev1.MachineLocalVolumesRecordedCondition) {
+	withdraws := !d.witness && conditions.Has(machine, controlplanev1.MachineLocalVolumesRecordedCondition)
+	if newHold || holdEnded || d.renews || withdraws {
 		changed := machine.DeepCopy()
 		setConditions(changed, d, metav1.NewTime(r.now()))
 		// The patch replaces the whole list of conditions, so it needs a lock to keep the changes of other controllers.
@@ -61,10 +62,11 @@ func setConditions(machine *clusterv1.Machine, d desired, now metav1.Time) {
 	case !machine.DeletionTimestamp.IsZero():
 		conditions.Delete(machine, waiting)
 	}
-	if d.witness {
-		conditions.Set(machine, metav1.Condition{Type: recorded, Status: metav1.ConditionTrue, Reason: controlplanev1.ListedBeforeOutageReason, LastTransitionTime: now})
-	} else {
+	if d.renews || !d.witness {
 		conditions.Delete(machine, recorded)
+	}
+	if d.renews {
+		conditions.Set(machine, metav1.Condition{Type: recorded, Status: metav1.ConditionTrue, Reason: controlplanev1.ListedBeforeOutageReason, LastTransitionTime: now})
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
@@ -145,6 +146,15 @@ func (r *Remote) LocalVolumes(ctx context.Context) (volumes []localvolume.Volume
 		return err
 	})
 	return volumes, err
+}
+
+// ClusterUID returns the UID of the Namespace kube-system, for a caller that has no [Supervisor].
+func (r *Remote) ClusterUID(ctx context.Context) (types.UID, error) {
+	namespace := &corev1.Namespace{}
+	err := r.uncached(ctx, func(c client.Client) error {
+		return c.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, namespace)
+	})
+	return namespace.UID, err
 }
 
 // CreateNode implements [Cluster].

@@ -6,6 +6,8 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/conditions"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
 // ForBootstrap is the cache transform of a process that runs only the bootstrap provider. It omits the content of all Secrets and
@@ -36,6 +38,9 @@ func bootstrapMachine(machine *clusterv1.Machine) *clusterv1.Machine {
 	if util.IsControlPlaneMachine(machine) {
 		// Only servers are listed by label, and a joining server is given the addresses of the others.
 		trimmed.Labels, trimmed.Status.Addresses = machine.Labels, machine.Status.Addresses
+		if metav1.HasAnnotation(machine.ObjectMeta, controlplanev1.RetiredAnnotation) {
+			trimmed.Annotations = map[string]string{controlplanev1.RetiredAnnotation: ""}
+		}
 	}
 	return trimmed
 }

@@ -20,6 +20,7 @@ var kinds = []struct {
 	kind, resource string
 	scope          meta.RESTScope
 }{
+	{corev1.SchemeGroupVersion, "Namespace", "namespaces", meta.RESTScopeRoot},
 	{corev1.SchemeGroupVersion, "Node", "nodes", meta.RESTScopeRoot},
 	{corev1.SchemeGroupVersion, "PersistentVolume", "persistentvolumes", meta.RESTScopeRoot},
 	{corev1.SchemeGroupVersion, "Pod", "pods", meta.RESTScopeNamespace},

@@ -87,7 +87,11 @@ func candidates(ctx context.Context, s *target.Scope) ([]unstructured.Unstructur
 		all = append(all, list.Items...)
 	}
 	return slices.DeleteFunc(all, func(object unstructured.Unstructured) bool {
-		return object.GetDeletionTimestamp() != nil && object.GetKind() != infrav1.HostKind
+		// A deleted Machine can wait for weeks for the consent to delete its volumes. It is restored as one that is not deleted.
+		annotations := object.GetAnnotations()
+		_, hasHook := annotations[controlplanev1.DiskHookAnnotation]
+		keepsDisk := hasHook && annotations[controlplanev1.LocalVolumesAnnotation] != ""
+		return object.GetDeletionTimestamp() != nil && object.GetKind() != infrav1.HostKind && !keepsDisk
 	}), nil
 }
 

@@ -56,7 +56,7 @@ func warnOfVolumes(ctx context.Context, s *target.Scope, out io.Writer) {
 	for i := range machines {
 		machine := &machines[i]
 		claims := localvolume.Recorded(machine)
-		if claims == "" {
+		if claims == "" || localvolume.IsRetired(machine) {
 			continue
 		}
 		warning := fmt.Sprintf("the restore deletes Machine %s with the local volumes of the claims %s", machine.Name, claims)

@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/localvolume"
 	"github.com/capk3s/capk3s/internal/operation"
 	"github.com/capk3s/capk3s/internal/token/tokenprobe"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -145,7 +146,7 @@ func rotationDelays(controlPlane *controlplanev1.KThreesControlPlane, machines [
 		switch machine, deleting := &machines[i], !machines[i].DeletionTimestamp.IsZero(); {
 		case !deleting && !machine.Status.NodeRef.IsDefined():
 			delays = append(delays, fmt.Sprintf("Waiting for Machine %s to join", machine.Name))
-		case !util.IsControlPlaneMachine(machine):
+		case !util.IsControlPlaneMachine(machine), localvolume.IsRetired(machine):
 		case deleting:
 			delays = append(delays, fmt.Sprintf("Waiting for Machine %s to be deleted", machine.Name))
 		case !conditions.IsTrue(machine, clusterv1.ReadyCondition):

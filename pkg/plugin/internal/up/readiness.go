@@ -13,6 +13,7 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts/claim"
+	"github.com/capk3s/capk3s/internal/localvolume"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
@@ -74,6 +75,8 @@ func (l *liveCluster) describe(name string) (state string, isSettled bool) {
 	for i := range l.machines.Items {
 		switch machine := &l.machines.Items[i]; {
 		case machine.Spec.InfrastructureRef.Name != host.Status.Machine:
+		case localvolume.IsRetired(machine):
+			return "Kept for the local volumes of the deleted Machine " + machine.Name, true
 		case !machine.DeletionTimestamp.IsZero():
 			return describeDeletion(machine), false
 		case machine.Status.NodeRef.IsDefined():
@@ -116,7 +119,7 @@ func (l *liveCluster) controlPlaneProblem() string {
 		}
 	}
 	for i := range l.machines.Items {
-		if machine := &l.machines.Items[i]; isServer(machine) && !machine.DeletionTimestamp.IsZero() {
+		if machine := &l.machines.Items[i]; isServer(machine) && !machine.DeletionTimestamp.IsZero() && !localvolume.IsRetired(machine) {
 			return describeDeletion(machine)
 		}
 	}
@@ -127,9 +130,11 @@ func (l *liveCluster) controlPlaneProblem() string {
 func (l *liveCluster) missingMachines() string {
 	var servers, workers []clusterv1.Machine
 	for _, machine := range l.machines.Items {
-		if isServer(&machine) {
+		switch {
+		case localvolume.IsRetired(&machine):
+		case isServer(&machine):
 			servers = append(servers, machine)
-		} else {
+		default:
 			workers = append(workers, machine)
 		}
 	}
