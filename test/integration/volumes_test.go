@@ -1,0 +1,81 @@
+package integration
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/localvolume"
+)
+
+// Cluster API skips the pre-drain hook of the last server, and that of a worker while no server is active.
+func TestLocalVolumes_DeletedMachinesKeepTheirDisksUntilConsent(t *testing.T) {
+	t.Parallel()
+	s := newManagedFixture(t)
+	s.addWorker("worker")
+	s.awaitSettled(1, 1)
+	deleted := list(s, &clusterv1.MachineList{}).Items
+	if !util.IsControlPlaneMachine(&deleted[0]) {
+		slices.Reverse(deleted)
+	}
+	for i := range deleted {
+		s.bindVolume(&deleted[i])
+	}
+	for i := range deleted {
+		require.NoError(t, s.env.Client.Delete(background, &deleted[i]))
+	}
+
+	s.await("a successor beside the retired server", func() {}, func() error {
+		s.env.Refresh(t, &deleted[0])
+		s.env.Refresh(t, &deleted[1])
+		cp := s.controlPlane()
+		replaced := conditions.IsTrue(cp, controlplanev1.EtcdClusterHealthyCondition) && conditions.IsFalse(cp, controlplanev1.ScalingDownCondition)
+		if !localvolume.IsRetired(&deleted[0]) || !localvolume.IsHeld(&deleted[1]) || !replaced {
+			return errors.New(summary(cp))
+		}
+		return nil
+	})
+	assert.Equal(t, 1, s.servers.size())
+	assert.EqualValues(t, 1, *s.controlPlane().Status.Replicas)
+	assert.Contains(t, conditions.GetMessage(s.controlPlane(), controlplanev1.WaitingForConsentCondition), "claims shop/"+deleted[0].Name)
+	for _, infra := range list(s, s.infraMachines()).Items {
+		assert.Nil(t, infra.GetDeletionTimestamp(), infra.GetName())
+	}
+	assert.Len(t, list(s, s.infraMachines()).Items, 3)
+
+	consent := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:"true"}}}`, controlplanev1.DeleteLocalVolumesAnnotation)
+	for i := range deleted {
+		require.NoError(t, s.env.Client.Patch(background, &deleted[i], client.RawPatch(types.MergePatchType, consent)))
+	}
+	s.awaitSettled(1, 0)
+}
+
+// bindVolume creates a local volume on a Machine's Node. Its claim has the Machine's name.
+func (s *fixture) bindVolume(machine *clusterv1.Machine) {
+	s.Helper()
+	onNode := corev1.NodeSelectorRequirement{Key: corev1.LabelHostname, Operator: corev1.NodeSelectorOpIn, Values: []string{machine.Status.NodeRef.Name}}
+	volume := &corev1.PersistentVolume{ObjectMeta: metav1.ObjectMeta{GenerateName: "pvc-"}, Spec: corev1.PersistentVolumeSpec{
+		AccessModes:            []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce},
+		Capacity:               corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("1Mi")},
+		ClaimRef:               &corev1.ObjectReference{Namespace: "shop", Name: machine.Name},
+		PersistentVolumeSource: corev1.PersistentVolumeSource{Local: &corev1.LocalVolumeSource{Path: "/data"}},
+		NodeAffinity: &corev1.VolumeNodeAffinity{Required: &corev1.NodeSelector{
+			NodeSelectorTerms: []corev1.NodeSelectorTerm{{MatchExpressions: []corev1.NodeSelectorRequirement{onNode}}},
+		}},
+	}}
+	// The workload clusters keep their objects in the first management cluster.
+	require.NoError(s, env.Client.Create(background, volume))
+}
