@@ -22,13 +22,11 @@ import (
 	"github.com/capk3s/capk3s/test/programs"
 )
 
-// foreignKinds are the kinds that this test skips. The test API server does not serve them, or
-// [TestDocs_PolicyRejectsKubeconfigsFromTenants] applies them.
+// foreignKinds are the kinds that this test skips. The test API server does not serve them.
 var foreignKinds = []string{
 	"kind.x-k8s.io/v1alpha4 Cluster", "velero.io/v1 Backup", "velero.io/v1 Restore", "kustomize.toolkit.fluxcd.io/v1 Kustomization",
 	"operator.cluster.x-k8s.io/v1alpha2 BootstrapProvider", "operator.cluster.x-k8s.io/v1alpha2 ControlPlaneProvider", "turtles-capi.cattle.io/v1alpha1 CAPIProvider",
 	"cert-manager.io/v1 Issuer", "cert-manager.io/v1 Certificate",
-	"admissionregistration.k8s.io/v1 ValidatingAdmissionPolicy", "admissionregistration.k8s.io/v1 ValidatingAdmissionPolicyBinding",
 }
 
 // The API server must accept every manifest in the documentation with strict field validation. A YAML block that is not a
