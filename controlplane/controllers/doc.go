@@ -18,6 +18,7 @@
 //	expiry.go          finds the Machines whose certificates expire soon
 //	spec_check.go      validates the spec
 //	snapshot_folder.go chooses the cluster's folder in the bucket
+//	snapshot_latest.go searches the bucket for a restore, and records an emptied cluster
 //
 //	plan.go            the plan, and the order of the planners
 //	waits.go           blocked changes, and which of them get a warning
@@ -31,6 +32,7 @@
 //	initialization.go  plans the first server
 //	scale.go           plans scaling and the steps of a rollout
 //	rollout.go         finds outdated Machines, and checks version changes
+//	snapshot_rollout.go keeps a snapshot through a rollout
 //	etcd_removal.go    plans the removal of etcd members
 //	last_tasks.go      moves the virtual IP away from a deleted server, and stops its K3s
 //	remediation.go     plans the replacement of unhealthy Machines

@@ -81,7 +81,7 @@ func (p *plan) admit(s *scope, d disruption) *refusal.Error {
 // planCreate adds a new Machine to the plan if the given checks pass and [plan.admit] allows it.
 func (p *plan) planCreate(s *scope, c change, creation machines.Creation, checks ...check) {
 	if !p.waitFor(c, failed(s, checks...)...) {
-		creation.FailureDomain = s.NextFailureDomain(s.replacedNext())
+		creation.FailureDomain = s.NextFailureDomain(s.toReplace().Difference(s.passedOver()))
 		p.waitFor(c, p.admit(s, disruption{machineChange: machineChange{create: &creation}}))
 	}
 }
@@ -189,6 +189,8 @@ func (p *plan) requireSnapshot(s *scope, d disruption) *refusal.Error {
 	if !s.needsSnapshot(d) {
 		return nil
 	}
+	// The server with the snapshot is replaced last, so prefer one that waits for consent anyway.
+	p.snapshotOn = s.passedOver().Filter(s.etcd().NodeReady).Newest()
 	return p.awaitSnapshot(s, snapshotBeforeRollout(s), time.Time{}, "before the rollout")
 }
 
@@ -210,8 +212,15 @@ func (p *plan) awaitSnapshot(s *scope, name string, since time.Time, purpose str
 	if s.catalog().HasFresh(prefix, since) {
 		return nil
 	}
+	return cmp.Or(p.requestSnapshot(s, name, "The etcd snapshot "+purpose+" is not available"),
+		refusal.New(snapshotRequiredReason, "Waiting for an etcd snapshot to be saved %s", purpose))
+}
+
+// requestSnapshot adds a request for a snapshot to the plan, unless one is being saved. While the previous request is too recent, it
+// returns an error that starts with state.
+func (p *plan) requestSnapshot(s *scope, name, state string) *refusal.Error {
 	for _, attempt := range []string{failedSnapshotOperation, savedSnapshotOperation + name} {
-		if blocked := s.retryDue(attempt, snapshotRequiredReason, "The etcd snapshot "+purpose+" is not available"); blocked != nil {
+		if blocked := s.retryDue(attempt, snapshotRequiredReason, state); blocked != nil {
 			blocked.Message += ". To continue without a snapshot, set spec.rollout.snapshotPolicy to " + string(controlplanev1.SnapshotNever)
 			return blocked
 		}
@@ -220,7 +229,7 @@ func (p *plan) awaitSnapshot(s *scope, name string, since time.Time, purpose str
 	if !s.savingSnapshot {
 		p.snapshot = name
 	}
-	return refusal.New(snapshotRequiredReason, "Waiting for an etcd snapshot to be saved %s", purpose)
+	return nil
 }
 
 // needsSnapshot reports whether the given change starts a rollout for which spec.rollout.snapshotPolicy requires an etcd

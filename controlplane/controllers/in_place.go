@@ -235,15 +235,15 @@ func (s *scope) updatesInPlace(machine *clusterv1.Machine) bool {
 	return s.changesOf(machine).InPlace()
 }
 
-// toReplace returns the active Machines that a rollout replaces. The server with the rollout's snapshot is omitted while others remain.
+// toReplace returns the active Machines that a rollout replaces.
 func (s *scope) toReplace() collections.Machines {
 	switch strategy := &s.ControlPlane.Spec.Rollout.Strategy; {
 	case strategy.Type != controlplanev1.InPlace:
-		return s.withoutSnapshotHolder(s.outdated())
+		return s.outdated()
 	case !strategy.ReplacesMachines():
 		return nil
 	}
-	return s.withoutSnapshotHolder(s.Active().Filter(func(machine *clusterv1.Machine) bool { return len(s.changesOf(machine).Replace) > 0 }))
+	return s.Active().Filter(func(machine *clusterv1.Machine) bool { return len(s.changesOf(machine).Replace) > 0 })
 }
 
 // replacementBlocksUpdate returns an error if an outdated Machine needs a replacement that the strategy forbids. No other server is

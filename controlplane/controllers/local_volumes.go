@@ -94,13 +94,13 @@ func (s *scope) keepsServer(machine *clusterv1.Machine) *refusal.Error {
 
 func (s *scope) isKept(machine *clusterv1.Machine) bool { return s.keepsServer(machine) != nil }
 
-// replacedNext returns the outdated servers that a rollout can replace now. It returns all of them if each waits for consent.
-func (s *scope) replacedNext() collections.Machines {
-	outdated := s.toReplace()
-	if free := outdated.Filter(collections.Not(s.isKept)); len(free) > 0 {
-		return free
+// passedOver returns the outdated servers that wait for consent while a rollout replaces others. They may stay for a long time.
+func (s *scope) passedOver() collections.Machines {
+	candidates := s.withoutSnapshotHolder(s.toReplace())
+	if kept := candidates.Filter(s.isKept); len(kept) < len(candidates) {
+		return s.toReplace().Filter(s.isKept)
 	}
-	return outdated
+	return nil
 }
 
 // volumesReleased returns the error of [scope.keepsServer], and adds it to the plan for the Machine's conditions.

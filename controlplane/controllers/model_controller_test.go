@@ -125,7 +125,7 @@ func (do modelSteps) act(ctx context.Context, s *scope, p *plan) error {
 	m, c := do.m, &do.m.controller
 	c.plan, c.reportsLostData = *p, dataKept(s) != nil
 	if m.volumes != nil {
-		c.passedOver = s.toReplace().Difference(s.replacedNext())
+		c.passedOver = s.passedOver()
 	}
 	m.noteEmptyCluster(s)
 	m.checkNoEtcdWork(p)

@@ -1,6 +1,7 @@
 package controllers
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -55,18 +56,11 @@ func (p *plan) keepsSnapshot(s *scope, machine *clusterv1.Machine) *refusal.Erro
 	if snapshot.Find(s.snapshots, controlplanev1.LatestSnapshot) != nil || len(others.Filter(hasSnapshot)) > 0 {
 		return nil
 	}
-	for _, attempt := range []string{failedSnapshotOperation, savedSnapshotOperation + snapshotBeforeDeletion} {
-		if blocked := s.retryDue(attempt, snapshotRequiredReason, "Keeping Machine "+machine.Name+", because no other server has an etcd snapshot"); blocked != nil {
-			blocked.Message += ". To continue without a snapshot, set spec.rollout.snapshotPolicy to " + string(controlplanev1.SnapshotNever)
-			return blocked
-		}
+	if blocked := p.requestSnapshot(s, snapshotBeforeDeletion, "Keeping Machine "+machine.Name+", because no other server has an etcd snapshot"); blocked != nil {
+		return blocked
 	}
-	p.requeue(fastPoll)
-	if !s.savingSnapshot {
-		p.snapshot = snapshotBeforeDeletion
-		if p.snapshotOn = others.Filter(collections.Not(s.isOutdated)).Newest(); p.snapshotOn == nil {
-			p.snapshotOn = others.Newest()
-		}
+	if p.snapshot == snapshotBeforeDeletion {
+		p.snapshotOn = cmp.Or(others.Filter(collections.Not(s.isOutdated)).Newest(), others.Newest())
 	}
 	return refusal.Wait(snapshotRequiredReason, "Waiting for an etcd snapshot to be saved on a different server, because Machine %s has all the others", machine.Name)
 }

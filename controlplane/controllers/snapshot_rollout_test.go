@@ -11,6 +11,7 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/backoff"
+	"github.com/capk3s/capk3s/internal/localvolume"
 	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
@@ -34,7 +35,17 @@ func TestDecide_ReplacesTheServerWithTheRolloutsSnapshotLast(t *testing.T) {
 	s.snapshots = []snapshot.Snapshot{snapshotOn("m0", snapshotBeforeRollout(s))}
 	require.Equal(t, "m1", decide(s).delete.Name)
 	kill(s, "m0")
-	assert.Contains(t, s.toReplace(), "m0", "an unhealthy server would block the others")
+	assert.Contains(t, s.withoutSnapshotHolder(s.toReplace()), "m0", "an unhealthy server would block the others")
+}
+
+func TestDecide_SavesTheRolloutsSnapshotOnAServerThatWaitsForConsent(t *testing.T) {
+	s := testScope(3)
+	s.ControlPlane.Spec.Version, s.ControlPlane.Spec.Rollout.SnapshotPolicy = nextPatch, controlplanev1.SnapshotAlways
+	s.volumes.claims = localvolume.Claims{"m1": "shop/data"}
+	p := decide(s)
+	require.Equal(t, snapshotBeforeRollout(s), p.snapshot)
+	require.NotNil(t, p.snapshotOn)
+	assert.Equal(t, "m1", p.snapshotOn.Name)
 }
 
 func TestDecide_KeepsTheLastSnapshot(t *testing.T) {
