@@ -27,6 +27,7 @@ func TestReal(t *testing.T) {
 	t.Run("volumes-datastore", s.testLocalVolumesOnDatastore)
 	t.Run("held", s.testRestoreOverHeldServer)
 	t.Run("deletion", s.testDeletion)
+	t.Run("snapshots", s.testSnapshots)
 	t.Run("in-place", s.testOneServerInPlace)
 	t.Run("own-host", s.testOwnHost)
 	t.Run("settings", s.testSettings)

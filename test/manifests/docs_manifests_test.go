@@ -18,7 +18,6 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/hack/release"
-
 	"github.com/capk3s/capk3s/test/programs"
 )
 
