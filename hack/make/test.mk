@@ -67,7 +67,7 @@ HARNESS_PACKAGES := ./test/environment/... ./test/envtest/... ./test/binaries ./
 # $(call packages,PATTERNS,EXCLUDED PATTERNS)
 packages = $(filter-out $(shell go list -e $(2)),$(shell go list -e $(1)))
 # go test starts packages in this order. The slowest come first, so that none of them runs alone at the end.
-PRODUCT_PACKAGES = ./pkg/plugin ./controlplane/controllers ./bootstrap/controllers ./internal/setup $(call packages,./...,./test/... ./hack/...)
+PRODUCT_PACKAGES = ./pkg/plugin/internal/up ./pkg/plugin ./controlplane/controllers ./bootstrap/controllers ./internal/setup $(call packages,./...,./test/... ./hack/...)
 REPOSITORY_PACKAGES = ./test/manifests $(call packages,./test/... ./hack/...,$(HARNESS_PACKAGES) ./test/integration)
 
 test-quick test-product: export MODEL_RUNS ?= 100

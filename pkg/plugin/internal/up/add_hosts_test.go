@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 func TestUp_AddsHostsAndUndoesNoScaleDown(t *testing.T) {
@@ -55,6 +56,7 @@ func TestWanted_ScalesOnlyForNewHosts(t *testing.T) {
 }
 
 func TestUp_UpdatesTheSecretOfAHostThatReturnsWithANewAddress(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 3)
 	s.up("-f ./lab.yaml --servers pi1 --workers pi2,pi3")

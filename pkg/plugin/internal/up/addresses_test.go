@@ -25,6 +25,7 @@ func (s *site) usePrivateNetwork() {
 }
 
 func TestUp_UsesThePrivateNetworkByWhichTheFirstServerIsNamed(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 2)
 	s.usePrivateNetwork()
@@ -65,6 +66,7 @@ func TestUp_LetsALaterHostFollowTheCluster(t *testing.T) {
 }
 
 func TestUp_RefusesAHostWithoutTheClustersAddressFamilyOrADefaultRoute(t *testing.T) {
+	tier.Extended(t)
 	s := newSite(t, 1)
 	s.useNetwork(1, "link eth0 192.0.2.11/24")
 	assert.Contains(t, s.refuse("--servers pi1"), "host pi1: it has no IPv4 default route")

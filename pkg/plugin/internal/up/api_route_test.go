@@ -24,6 +24,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 	"github.com/capk3s/capk3s/test/programs"
 	"github.com/capk3s/capk3s/test/sshserver"
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 const routedEndpoint = "192.0.2.10:6443"
@@ -96,6 +97,7 @@ func (s *routedSite) up(arguments string, terminal func() *os.File) string {
 }
 
 func TestUp_CreatesBacksUpAndRemovesAClusterBehindAJumpHost(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	programs.Skip(t, programs.Installed("ssh"))
 	s := newRoutedSite(t, 2)
@@ -133,6 +135,7 @@ func TestUp_CreatesBacksUpAndRemovesAClusterBehindAJumpHost(t *testing.T) {
 }
 
 func TestUp_UsesTheProxyOnlyIfTheEndpointNeedsIt(t *testing.T) {
+	tier.Extended(t)
 	s := newRoutedSite(t, 1)
 	t.Setenv("HTTPS_PROXY", "http://proxy:3128")
 	t.Setenv("NO_PROXY", "example.com")

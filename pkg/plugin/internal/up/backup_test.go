@@ -26,6 +26,7 @@ import (
 	"github.com/capk3s/capk3s/internal/remote/sshauth"
 	"github.com/capk3s/capk3s/test/envtest"
 	"github.com/capk3s/capk3s/test/sshserver"
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 func (s *site) decrypt(file string) string {
@@ -76,6 +77,7 @@ func TestUp_WithoutHostsOnlyWritesABackupAndASnapshot(t *testing.T) {
 }
 
 func TestUp_WritesTheKeysIfNoSnapshotCanBeCopied(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 1)
 	s.up("-f ./lab.yaml --servers pi1")
@@ -96,6 +98,7 @@ func TestUp_WritesTheKeysIfNoSnapshotCanBeCopied(t *testing.T) {
 }
 
 func TestUp_WithoutHostsNamesTheCommandThatFinishesACreation(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 1)
 	s.interrupt("-f ./lab.yaml --servers pi1", "Handing")
@@ -105,6 +108,7 @@ func TestUp_WithoutHostsNamesTheCommandThatFinishesACreation(t *testing.T) {
 }
 
 func TestUp_RecoversFromOnlyItsOwnFiles(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 2)
 	s.up("-f ./lab.yaml --servers pi1 --workers pi2")

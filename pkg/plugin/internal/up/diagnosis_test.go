@@ -6,6 +6,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	corev1 "k8s.io/api/core/v1"
+
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 func TestDiagnose_AdvisesARecoveryOnlyForLostServers(t *testing.T) {
@@ -32,6 +34,7 @@ func TestDiagnose_AdvisesARecoveryOnlyForLostServers(t *testing.T) {
 }
 
 func TestUp_AsksTheServersWhyTheEndpointIsSilent(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 2)
 	s.up("-f ./lab.yaml --servers pi1,pi2")

@@ -17,6 +17,7 @@ import (
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/validate"
 	"github.com/capk3s/capk3s/test/programs"
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 const registrySecret = "---\napiVersion: v1\nkind: Secret\nmetadata: {name: registry}\nstringData: {password: first-password}\n"
@@ -45,6 +46,7 @@ func (s *site) differences(arguments string) string {
 }
 
 func TestReportDifferences_NamesTheCommandThatAppliesTheChange(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s, creation := newComparedSite(t)
 	cluster := " -n " + s.namespace + " --kubeconfig " + s.path("lab.kubeconfig")
@@ -92,6 +94,7 @@ func TestReportDifferences_NamesTheCommandThatAppliesTheChange(t *testing.T) {
 }
 
 func TestReportDifferences_AdviceKeepsTheReplicasAndTheImportCommand(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	kubectl := programs.Require(t, "kubectl")
 	s, _ := newComparedSite(t)

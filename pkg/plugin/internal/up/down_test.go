@@ -15,6 +15,7 @@ import (
 
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 func TestDown_ErasesOnlyTheClustersHostsAfterConfirmation(t *testing.T) {
@@ -50,6 +51,7 @@ func TestDown_ErasesOnlyTheClustersHostsAfterConfirmation(t *testing.T) {
 
 // Only the cluster knows the worker, because a different directory has added it.
 func TestDown_RemembersAHostThatWasUnreachable(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 2)
 	unused := s.hostFiles()
@@ -72,6 +74,7 @@ func TestDown_RemembersAHostThatWasUnreachable(t *testing.T) {
 }
 
 func TestDown_EndsWithoutTheHostsThatAreCleanedOrGone(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 2)
 	s.up("-f ./lab.yaml --servers pi1,pi2")
@@ -90,6 +93,7 @@ func TestDown_EndsWithoutTheHostsThatAreCleanedOrGone(t *testing.T) {
 }
 
 func TestDown_ErasesAHostAtTheAddressThatTheClusterHas(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 2)
 	s.up("-f ./lab.yaml --servers pi1 --workers pi2")
@@ -105,6 +109,7 @@ func TestDown_ErasesAHostAtTheAddressThatTheClusterHas(t *testing.T) {
 }
 
 func TestDown_ReportsAServerThatNoFileNames(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 2)
 	s.up("-f ./lab.yaml --servers pi1")
@@ -118,6 +123,7 @@ func TestDown_ReportsAServerThatNoFileNames(t *testing.T) {
 
 // With v0.9.0, two commands in one directory wrote two sets of keys, and the newer one belonged to the command that failed.
 func TestDown_KeepsTheBackupsOfADifferentClusterInTheDirectory(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 1)
 	loser := s.copy()
@@ -132,6 +138,7 @@ func TestDown_KeepsTheBackupsOfADifferentClusterInTheDirectory(t *testing.T) {
 }
 
 func TestDown_GivesNoAdviceForAManagementClusterBeforeTheHandOver(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 1)
 	s.interrupt("-f ./lab.yaml --servers pi1", "The API is reachable")
@@ -141,6 +148,7 @@ func TestDown_GivesNoAdviceForAManagementClusterBeforeTheHandOver(t *testing.T) 
 }
 
 func TestDown_NamesTheOtherClustersWhoseKeysItDestroys(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 1)
 	s.up("-f ./lab.yaml --servers pi1")

@@ -6,11 +6,14 @@ import (
 	"crypto/ed25519"
 	"crypto/sha256"
 	_ "embed"
+	"flag"
 	"fmt"
 	"io"
 	"net"
 	"os"
 	"path/filepath"
+	"runtime"
+	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -45,6 +48,10 @@ func TestMain(m *testing.M) {
 	log.SetLogger(logr.Discard())
 	cli.PollInterval = 20 * time.Millisecond
 	os.Unsetenv("SSH_AUTH_SOCK")
+	// The tests mostly wait for scripts, so two at a time leave two cores idle. The command line overrides this default.
+	if err := flag.Set("test.parallel", strconv.Itoa(max(4, runtime.GOMAXPROCS(0)))); err != nil {
+		panic(err)
+	}
 	envtest.Main(m, &env, envtest.WithOnlyStorageVersions())
 }
 

@@ -115,6 +115,7 @@ func TestUp_UpgradesTheProvidersOnlyIfEveryServerHasTheImage(t *testing.T) {
 }
 
 func TestUp_NeverDowngradesTheProviders(t *testing.T) {
+	tier.Extended(t)
 	s := newInstalledSite(t, 2)
 	s.makeUp("v0.9.0-dev-ffffffffffff")
 	_, err := s.tryUp("-f ./lab.yaml --servers pi1")
@@ -139,6 +140,7 @@ func TestUp_NeverDowngradesTheProviders(t *testing.T) {
 }
 
 func TestUp_RecoversOnlyWithABuildThatIsNoDowngrade(t *testing.T) {
+	tier.Extended(t)
 	s := newInstalledSite(t, 2)
 	s.create("-f ./lab.yaml --servers pi1")
 	s.write("snapshot", s.snapshot())
@@ -155,6 +157,7 @@ func TestUp_RecoversOnlyWithABuildThatIsNoDowngrade(t *testing.T) {
 }
 
 func TestUp_ReinstallsWhatIsMissingWithoutTheKubeadmProviders(t *testing.T) {
+	tier.Extended(t)
 	s := newInstalledSite(t, 1)
 	s.create("-f ./lab.yaml --servers pi1")
 	const onlyCertManager, newerCore = "init --bootstrap=- --control-plane=-", "upgrade apply --core=cluster-api:v1.15.1"
@@ -202,6 +205,7 @@ func TestUp_FinishesAnUpgradeThatWasInterruptedAtAnyWrite(t *testing.T) {
 }
 
 func TestUp_ReinstallsAProviderOnlyWithAnImageThatTheServersHave(t *testing.T) {
+	tier.Extended(t)
 	s := newInstalledSite(t, 2)
 	s.create("-f ./lab.yaml --servers pi1,pi2")
 	require.NoError(t, s.clusterctl.deleteNamespace(t.Context(), infrastructureProvider))
@@ -228,6 +232,7 @@ func TestUp_ReinstallsAProviderOnlyWithAnImageThatTheServersHave(t *testing.T) {
 }
 
 func TestUp_NeitherReinstallsNorPatchesTheUsersCertManager(t *testing.T) {
+	tier.Extended(t)
 	s := newInstalledSite(t, 1)
 	s.create("-f ./lab.yaml --servers pi1")
 	ctx, objects := t.Context(), s.clusterctl.objectsOf(certManager, "")

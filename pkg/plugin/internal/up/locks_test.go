@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 const holderFile = "/run/cluster-api-k3s-up/holder"
@@ -54,6 +56,7 @@ func TestUp_StartsOneClusterFromTwoDirectories(t *testing.T) {
 }
 
 func TestUp_LeavesNoHostStuckAfterAnInterruption(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 1)
 	other := s.copy()
@@ -84,6 +87,7 @@ func TestUp_LeavesNoHostStuckAfterAnInterruption(t *testing.T) {
 
 // A prompt for the passphrase can take any time.
 func TestUp_StopsIfADifferentClusterHasTakenAnExpiredReservation(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 2)
 	other := s.onDifferentComputer()
@@ -96,6 +100,7 @@ func TestUp_StopsIfADifferentClusterHasTakenAnExpiredReservation(t *testing.T) {
 }
 
 func TestUp_RefusesASpareOfAClusterOfV090(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 2)
 	other := s.onDifferentComputer()

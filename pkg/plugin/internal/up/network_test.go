@@ -48,6 +48,7 @@ outside iptables -A INPUT -p tcp --dport 2380 -j REJECT --reject-with icmp-host-
 }
 
 func TestUp_RefusesAFilteredPortBeforeAnyChange(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 3)
 	const arguments = "--endpoint 192.0.2.10 --servers pi1,pi2 --workers pi3"
@@ -120,6 +121,7 @@ func TestPortPlan_IsLinearInTheWorkers(t *testing.T) {
 
 // The server is behind 1:1 NAT, and advertises its external address. The worker is in a different network.
 func TestUp_ProbesAServerAtItsExternalAddressFromAWorker(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 2)
 	s.useNetwork(1, "link eth0 172.31.0.5/24 172.31.0.1/24 192.0.2.11/32 192.0.2.12/32; ip route add default via 172.31.0.1")

@@ -91,6 +91,7 @@ func (s *installedSite) awaitPlacementPolicy(isActive func(*corev1.PodSpec) bool
 // hasMutatingPolicies reports whether the API server has the stable version of MutatingAdmissionPolicy, as it does from 1.36 on.
 func hasMutatingPolicies(t *testing.T) bool {
 	t.Helper()
+	env.Require(t)
 	err := env.Client.List(t.Context(), &admissionv1.MutatingAdmissionPolicyList{})
 	if meta.IsNoMatchError(err) {
 		return false
@@ -110,6 +111,7 @@ const taintedServers = "  kthreesConfigSpec:\n    agentConfig: {nodeTaints: [ded
 
 // The stand-in's "init" waits for cert-manager, as clusterctl does.
 func TestUp_PlacesTheProvidersOnTaintedServersWithoutMutatingPolicies(t *testing.T) {
+	tier.Extended(t)
 	s := newInstalledSite(t, 3)
 	if hasMutatingPolicies(t) {
 		require.NoError(t, env.Client.DeleteAllOf(t.Context(), &admissionv1.MutatingAdmissionPolicy{}))
@@ -152,6 +154,7 @@ func TestUp_PlacesTheProvidersOnTaintedServersWithoutMutatingPolicies(t *testing
 }
 
 func TestPlacementPolicy_AddsTheSameSettingsAsUp(t *testing.T) {
+	tier.Extended(t)
 	requireMutatingPolicies(t)
 	s := newInstalledSite(t, 3)
 	s.create(s.editManifest("  kthreesConfigSpec:\n", taintedServers) + "--servers pi1,pi2,pi3")
@@ -180,6 +183,7 @@ func TestPlacementPolicy_AddsTheSameSettingsAsUp(t *testing.T) {
 }
 
 func TestUp_LetsCoreDNSLeaveADeadHostWithTheProviders(t *testing.T) {
+	tier.Extended(t)
 	requireMutatingPolicies(t)
 	s := newInstalledSite(t, 1)
 	newPod := func(name string, labels map[string]string, options ...client.CreateOption) *corev1.Pod {
@@ -202,6 +206,7 @@ func TestUp_LetsCoreDNSLeaveADeadHostWithTheProviders(t *testing.T) {
 }
 
 func TestInstallProviders_WritesNothingIfAllIsInPlace(t *testing.T) {
+	tier.Extended(t)
 	s := newInstalledSite(t, 1)
 	s.create("-f ./lab.yaml --servers pi1")
 	s.requireUp("--servers pi1")

@@ -22,6 +22,7 @@ import (
 	"github.com/capk3s/capk3s/internal/existinghosts"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 	"github.com/capk3s/capk3s/test/envtest"
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 // The test is not parallel, because each "up" replaces the policy.
@@ -83,6 +84,7 @@ func dryRunAs(t *testing.T, user string) client.Client {
 }
 
 func TestPolicy_RefusesTheDeletionOfTheProvidersNamespaces(t *testing.T) {
+	tier.Extended(t)
 	s := newInstalledSite(t, 1)
 	s.create("-f ./lab.yaml --servers pi1")
 	require.NoError(t, s.clusterctl.install(t.Context(), "bootstrap-kubeadm", "v1.0.0"))
@@ -154,6 +156,7 @@ func TestPolicy_RefusesTheDeletionOfAServerThatCannotBeReplaced(t *testing.T) {
 }
 
 func TestPolicy_KeepsTheWorkingServersWhileOneIsBeingDeleted(t *testing.T) {
+	tier.Extended(t)
 	s := newSite(t, 1)
 	s.up("-f ./lab.yaml --servers pi1")
 	ctx, dryRun := t.Context(), client.NewDryRunClient(env.Client)
@@ -176,6 +179,7 @@ func TestPolicy_KeepsTheWorkingServersWhileOneIsBeingDeleted(t *testing.T) {
 }
 
 func TestPolicy_RefusesTheServersLabelToAnAgent(t *testing.T) {
+	tier.Extended(t)
 	s := newSite(t, 1)
 	s.up("-f ./lab.yaml --servers pi1")
 	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: s.namespace}}

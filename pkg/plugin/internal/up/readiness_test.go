@@ -14,9 +14,11 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/test/providers"
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 func TestUp_PrintsWhyTheClusterIsNotReady(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 4)
 	s.up("-f ./lab.yaml --servers pi1,pi2,pi3,pi4")
@@ -61,6 +63,7 @@ func TestUp_PrintsWhyTheClusterIsNotReady(t *testing.T) {
 
 // The test is not parallel, because every command would find its provider.
 func TestUp_ReportsNoSuccessWhileAProviderHasStopped(t *testing.T) {
+	tier.Extended(t)
 	s := newSite(t, 1)
 	s.up("-f ./lab.yaml --servers pi1")
 	stopped := providers.Deployment(t, "control-plane-k3s")

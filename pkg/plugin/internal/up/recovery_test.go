@@ -29,6 +29,7 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 	"github.com/capk3s/capk3s/test/snapshotfile"
 	"github.com/capk3s/capk3s/test/taskhost"
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 const volumeFile = taskhost.DataDir + "/storage/pvc-1/file"
@@ -117,6 +118,7 @@ func TestUp_RecoversOnlyWithConsentAndErasesNothingFirst(t *testing.T) {
 }
 
 func TestUp_RepeatsARecoveryOnTheHostOfTheEarlierAttempt(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 3)
 	s.up("-f ./lab.yaml --servers pi1")
@@ -135,6 +137,7 @@ func TestUp_RepeatsARecoveryOnTheHostOfTheEarlierAttempt(t *testing.T) {
 }
 
 func TestUp_ChecksHostsWithAClaimBeforeARecovery(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 1)
 	s.up("-f ./lab.yaml --servers pi1")
@@ -164,6 +167,7 @@ func TestUp_ChecksHostsWithAClaimBeforeARecovery(t *testing.T) {
 // The snapshot has the webhook of a policy engine, whose Pod cannot run, and a host is lost after the hand-over. The test changes all
 // webhooks, so it is not parallel.
 func TestUp_BypassesAdmissionWebhooksUntilARecoveryEnds(t *testing.T) {
+	tier.Extended(t)
 	s := newSite(t, 2)
 	s.up("-f ./lab.yaml --servers pi1,pi2")
 	s.join(2, s.secret("lab-ca")[corev1.TLSCertKey])
@@ -238,6 +242,7 @@ func TestUp_BypassesAdmissionWebhooksUntilARecoveryEnds(t *testing.T) {
 }
 
 func TestUp_RecoveryWarnsOnlyOfHostsThatItDoesNotName(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 3)
 	s.up("-f ./lab.yaml --servers pi1 --workers pi2,pi3")

@@ -11,6 +11,7 @@ import (
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
 	"github.com/capk3s/capk3s/test/sshserver"
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 func TestUp_ReplacesTheKeyOnlyAfterABackup(t *testing.T) {
@@ -45,6 +46,7 @@ func TestUp_ReplacesTheKeyOnlyAfterABackup(t *testing.T) {
 
 // The manual of v0.9.0 has the user put a key of their own into each host's Secret.
 func TestUp_DoesNotAuthorizeAKeyThatTheUserHasReplaced(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 2)
 	s.up("-f ./lab.yaml --servers pi1")
@@ -66,6 +68,7 @@ func TestUp_DoesNotAuthorizeAKeyThatTheUserHasReplaced(t *testing.T) {
 }
 
 func TestUp_RemovesEachCopyOfTheUsersKeyFromASecret(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 1)
 	s.up("-f ./lab.yaml --servers pi1")
@@ -84,6 +87,7 @@ func TestUp_RemovesEachCopyOfTheUsersKeyFromASecret(t *testing.T) {
 }
 
 func TestUp_GivesARecoveredClusterANewKey(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 1)
 	s.up("-f ./lab.yaml --servers pi1")
@@ -102,6 +106,7 @@ func TestUp_GivesARecoveredClusterANewKey(t *testing.T) {
 }
 
 func TestUp_RevokesTheKeyOfAHostThatLeftWhileItWasUnreachable(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 3)
 	unused := s.hostFiles()
@@ -127,6 +132,7 @@ func TestUp_RevokesTheKeyOfAHostThatLeftWhileItWasUnreachable(t *testing.T) {
 
 // The provider has revoked the key, although its cleanup failed. A job of cron has only the cluster's key.
 func TestUp_RemembersAHostThatRefusesTheKeyAfterItHasLeft(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 2)
 	s.up("-f ./lab.yaml --servers pi1,pi2")
@@ -144,6 +150,7 @@ func TestUp_RemembersAHostThatRefusesTheKeyAfterItHasLeft(t *testing.T) {
 
 // This is the state between the steps of "Keep a deleted host".
 func TestUp_KeepsTheKeyOfADeletedHostThatHasAMachine(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 1)
 	s.up("-f ./lab.yaml --servers pi1")
@@ -154,6 +161,7 @@ func TestUp_KeepsTheKeyOfADeletedHostThatHasAMachine(t *testing.T) {
 
 // The new key would be authorized for a user as whom the provider does not log in.
 func TestUp_ReplacesNoKeyAsADifferentUser(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 1)
 	s.up("-f ./lab.yaml --servers pi1")
@@ -170,6 +178,7 @@ func TestUp_ReplacesNoKeyAsADifferentUser(t *testing.T) {
 
 // v0.9.0 kept no record, so only an older backup has a host that has left.
 func TestDown_FindsAHostThatHasLeftInTheBackups(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 2)
 	unused := s.hostFiles()
@@ -187,6 +196,7 @@ func TestDown_FindsAHostThatHasLeftInTheBackups(t *testing.T) {
 }
 
 func TestUp_RefusesADamagedRecordBeforeItAuthorizesAKey(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 2)
 	s.up("-f ./lab.yaml --servers pi1")

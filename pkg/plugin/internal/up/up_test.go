@@ -61,6 +61,7 @@ func TestUp_ResumesAfterEachStepWithTheSameKeys(t *testing.T) {
 }
 
 func TestUp_ImportsANewerBuildOnAHostWhoseBootstrapIsUnfinished(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 1)
 	const arguments = "-f ./lab.yaml --servers pi1"
@@ -134,6 +135,7 @@ func TestUp_DryRunPrintsAManifestThatItAccepts(t *testing.T) {
 }
 
 func TestUp_DryRunListsThePhasesOfEachMode(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 2)
 	const creation, recovery = "-f ./lab.yaml --servers pi1", "--snapshot ./snapshot --erase-hosts"
@@ -162,6 +164,7 @@ func TestUp_DryRunListsThePhasesOfEachMode(t *testing.T) {
 }
 
 func TestUp_WarnsWhileTheClusterDoesNotEncryptItsSecrets(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 1)
 	output := s.up(s.editManifest("    serverConfig:\n", "    serverConfig:\n      secretsEncryption: false\n") + "--servers pi1")

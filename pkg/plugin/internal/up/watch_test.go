@@ -106,6 +106,7 @@ for _ in 1 2 3; do echo 'time="now" level=fatal msg="Error: failed to reconcile 
 }
 
 func TestUp_ShowsASlowDownloadAndKeepsWaiting(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 1)
 	h := s.hosts[0]
@@ -129,6 +130,7 @@ while [ -e /test/slow ]; do truncate -s "$(cat /test/size)" /tmp/k3s-install.x/k
 }
 
 func TestUp_AsksTheServerWhileThisComputerCannotReachTheAPI(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 1)
 	h := s.hosts[0]
@@ -162,6 +164,7 @@ esac && exit
 }
 
 func TestUp_DiagnosesWhileClusterctlRuns(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 1)
 	pod := &corev1.Pod{
@@ -198,6 +201,7 @@ func TestUp_DiagnosesWhileClusterctlRuns(t *testing.T) {
 }
 
 func TestUp_ExaminesOnlyTheHostsThatHaveYetToJoin(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 2)
 	s.up(createOnOneHost)
