@@ -161,6 +161,21 @@ func TestReadSnapshots_KeepsThoseFromBeforeTheOwnFolder(t *testing.T) {
 	assert.NotContains(t, snapshotNames(s.snapshots), "earlier", "a server at the top level has pruned it")
 }
 
+// A server with the own folder removes the top level from K3s' list, which still has the copies on the other servers' disks.
+func TestReadSnapshots_KeepsAnEarlierSnapshotRestorableWhileADiskHasACopy(t *testing.T) {
+	s := withOwnFolder(t, testScope(3))
+	s.snapshots = []snapshot.Snapshot{snapshotAged("earlier", "s3://snapshots/", time.Hour)}
+	s.ControlPlane.Spec.Restore.Snapshot = "earlier"
+	lister := &snapshotLister{snapshots: []snapshot.Snapshot{snapshotAged("earlier", onDisk, time.Hour)}}
+	s.remote = lister
+	s.readSnapshots(t.Context())
+	assert.Nil(t, s.catalog().CheckRequest())
+
+	lister.snapshots = nil
+	s.readSnapshots(t.Context())
+	assert.Equal(t, []string{"earlier"}, snapshotNames(s.snapshots), "the server with the copy was replaced")
+}
+
 func snapshotNames(all []snapshot.Snapshot) (names []string) {
 	for _, one := range all {
 		names = append(names, one.Name)

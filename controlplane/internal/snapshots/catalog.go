@@ -94,6 +94,10 @@ func (c *Catalog) Merge(listed []snapshot.Snapshot, view *etcd.View) []snapshot.
 			// Keep the token hash that the operator recorded earlier for this snapshot, because K3s may now report a wrong hash.
 			// After K3s has pruned a snapshot's local copy, it may list the S3 copy with the hash of a newer token.
 			listed[i].TokenHash = cmp.Or(known.TokenHash, listed[i].TokenHash)
+			// K3s may list only the copy on a disk.
+			if known.AtTopLevel() && omitsTopLevel {
+				listed[i].Location = known.Location
+			}
 		case known.AtTopLevel() && omitsTopLevel, known.InBucket() && !known.Created.Time.Before(newest) && c.hasNewServer(view):
 			listed = append(listed, known)
 		}
