@@ -60,11 +60,23 @@ func (r *Reconciler) searchBucket(ctx context.Context, s *scope) {
 		last.Newest, last.Err = r.newestSnapshot(ctx, s)
 	}
 	s.bucketSearch = new(last.BucketSearch)
-	// The snapshot is recorded, because the later steps of the restore need its token hash.
-	if newest := last.Newest; newest != nil && snapshot.Find(s.snapshots, newest.Name) == nil {
-		s.snapshots = slices.SortedFunc(slices.Values(append(s.snapshots, *newest)), snapshot.NewestFirst)
-		s.snapshotsListed = true
+	if last.Newest != nil {
+		s.recordUpload(*last.Newest)
 	}
+}
+
+// recordUpload records a snapshot that is in the bucket, in memory. The later steps of a restore need its location and its token hash.
+func (s *scope) recordUpload(uploaded snapshot.Snapshot) {
+	switch known := snapshot.Find(s.snapshots, uploaded.Name); {
+	case known == nil:
+		s.snapshots = slices.SortedFunc(slices.Values(append(s.snapshots, uploaded)), snapshot.NewestFirst)
+	case known.InBucket():
+		return
+	default:
+		// It was recorded before its upload had finished.
+		known.Location = uploaded.Location
+	}
+	s.snapshotsListed = true
 }
 
 func (r *Reconciler) newestSnapshot(ctx context.Context, s *scope) (*snapshot.Snapshot, error) {

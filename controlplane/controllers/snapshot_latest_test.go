@@ -75,3 +75,20 @@ func TestSearchBucket_RestoresASnapshotThatTheRecordLacks(t *testing.T) {
 	r.searchBucket(t.Context(), s)
 	assert.Equal(t, 1, bucket.searches, "the next reconcile reuses the result")
 }
+
+func TestSearchBucket_CorrectsARecordFromBeforeTheUpload(t *testing.T) {
+	s := newLostCluster(3)
+	setServerConfig(t, s, "etcdSnapshots: {s3: {bucket: b}}")
+	setAnnotation(s, controlplanev1.InitializedAnnotation, runningRecord)
+	s.ControlPlane.Spec.Restore.Snapshot = controlplanev1.LatestSnapshot
+	s.snapshots = []snapshot.Snapshot{snapshotAged("newer", onDisk, time.Hour), snapshotAged("older", inBucket, 13*time.Hour)}
+	s.snapshots[0].Version = testVersion
+	s.remote = &searchedBucket{newest: snapshotAged("newer", inBucket, time.Hour)}
+	(&Reconciler{APIReader: fake.NewClientBuilder().Build()}).searchBucket(t.Context(), s)
+	assert.True(t, s.snapshotsListed, "the record is saved")
+
+	s.bucketSearch = nil
+	wanted := s.catalog().Requested()
+	assert.Equal(t, inBucket+"newer", wanted.Location, "the later steps of the restore read the record")
+	assert.Equal(t, testVersion, wanted.Version)
+}
