@@ -41,28 +41,30 @@ func (s *scope) withoutSnapshotHolder(replaced collections.Machines) collections
 	})
 }
 
-// keepsSnapshot returns an error while the deletion of a working server would leave the cluster without a snapshot, and adds a request
-// for one on a different server to the plan. A failed server is not kept for its snapshots, because that would cost etcd's redundancy.
+// keepsSnapshot adds a request for a snapshot on a different server to the plan if a deletion would leave the cluster without one, and
+// returns an error until it exists. A failed server does not wait for that snapshot, because keeping it would cost etcd's redundancy.
 func (p *plan) keepsSnapshot(s *scope, machine *clusterv1.Machine) *refusal.Error {
 	view := s.etcd()
 	hasSnapshot := func(m *clusterv1.Machine) bool {
 		return slices.ContainsFunc(s.snapshots, func(one snapshot.Snapshot) bool { return isOnDisk(one, m) })
 	}
 	optedOut := s.ControlPlane.Spec.Rollout.SnapshotPolicy == controlplanev1.SnapshotNever
-	if optedOut || !s.embeddedEtcd() || !view.NodeReady(machine) || !hasSnapshot(machine) {
+	if optedOut || !s.embeddedEtcd() || !hasSnapshot(machine) {
 		return nil
 	}
 	others := s.Active().Filter(view.NodeReady, func(m *clusterv1.Machine) bool { return m.Name != machine.Name })
 	if snapshot.Find(s.snapshots, controlplanev1.LatestSnapshot) != nil || len(others.Filter(hasSnapshot)) > 0 {
 		return nil
 	}
-	if blocked := p.requestSnapshot(s, snapshotBeforeDeletion, "Keeping Machine "+machine.Name+", because no other server has an etcd snapshot"); blocked != nil {
-		return blocked
-	}
+	blocked := p.requestSnapshot(s, snapshotBeforeDeletion, "Keeping Machine "+machine.Name+", because no other server has an etcd snapshot")
 	if p.snapshot == snapshotBeforeDeletion {
 		p.snapshotOn = cmp.Or(others.Filter(collections.Not(s.isOutdated)).Newest(), others.Newest())
 	}
-	return refusal.Wait(snapshotRequiredReason, "Waiting for an etcd snapshot to be saved on a different server, because Machine %s has all the others", machine.Name)
+	if !view.NodeReady(machine) {
+		return nil
+	}
+	return cmp.Or(blocked,
+		refusal.Wait(snapshotRequiredReason, "Waiting for an etcd snapshot to be saved on a different server, because Machine %s has all the others", machine.Name))
 }
 
 // saveFunc saves a snapshot and returns its full name, as [k3s.Supervisor.SaveSnapshotWith] does.
@@ -71,7 +73,7 @@ type saveFunc func(ctx context.Context, name string, settings k3s.SnapshotSettin
 // snapshotSaver returns a function that saves a snapshot on a Machine's server, or on any server if machine is nil. The function does
 // not use the scope, so it can outlive the reconcile.
 //
-// If the tunnel to that server does not work, the function uses the endpoint, which selects a different server at each attempt.
+// If the tunnel to that server does not work, the function uses the endpoint, where a load balancer selects a different server at each attempt.
 func (s *scope) snapshotSaver(machine *clusterv1.Machine) (saveFunc, error) {
 	supervisor, err := s.remote.Supervisor()
 	if err != nil {

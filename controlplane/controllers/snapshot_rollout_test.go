@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
@@ -98,4 +99,18 @@ func TestDecide_KeepsTheLastSnapshotWithoutSurge(t *testing.T) {
 	p := decide(s)
 	require.Nil(t, p.delete)
 	assert.Equal(t, "m2", p.snapshotOn.Name)
+}
+
+func TestDecide_SavesASnapshotWithoutWaitingIfAFailedServerHasTheLastOne(t *testing.T) {
+	s := surgedScope(3)
+	s.snapshots = []snapshot.Snapshot{snapshotOn("m0", snapshotBeforeRollout(s))}
+	setNode(s, "m0", corev1.NodeReady, corev1.ConditionUnknown)
+	p := decide(s)
+	require.NotNil(t, p.delete, p.waiting)
+	require.Equal(t, "m0", p.delete.Name)
+	require.Equal(t, snapshotBeforeDeletion, p.snapshot)
+	assert.Equal(t, "new", p.snapshotOn.Name)
+
+	s.retries = map[string]backoff.Retry{failedSnapshotOperation: {Next: testTime.Add(time.Minute), Cause: "disk full"}}
+	assert.NotNil(t, decide(s).delete, "a failed snapshot does not keep a failed server")
 }
