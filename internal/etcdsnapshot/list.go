@@ -20,8 +20,13 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// maxObjects limits the memory for a list, whose length the owner of the endpoint decides.
-const maxObjects = 20_000
+// These limit the memory for a list, whose length the owner of the endpoint decides.
+const (
+	maxObjects   = 20_000
+	maxKeyLength = 1024
+)
+
+var errTooMany = fmt.Errorf("the folder has more than %d entries", maxObjects)
 
 // Object is a file in a bucket, with the metadata that K3s has uploaded with it. Those fields are empty for any other file.
 type Object struct {
@@ -39,9 +44,7 @@ type Object struct {
 // The sequence ends after an error, which never quotes a response. If refuseLocal is true, no loopback or link-local address is contacted.
 func Objects(ctx context.Context, folders []k3s.SnapshotBucket, refuseLocal bool) iter.Seq2[Object, error] {
 	return func(yield func(Object, error) bool) {
-		client, disconnect, err := connect(folders[0], func(transport *http.Transport) (http.RoundTripper, error) {
-			return guard(transport, folders[0], refuseLocal)
-		})
+		client, disconnect, err := connectGuarded(folders[0], refuseLocal)
 		if err != nil {
 			yield(Object{}, err)
 			return
@@ -71,30 +74,70 @@ func Objects(ctx context.Context, folders []k3s.SnapshotBucket, refuseLocal bool
 	}
 }
 
+// Folders returns the folders of a bucket whose path starts with prefix, without their subfolders. Errors and refuseLocal are as in [Objects].
+func Folders(ctx context.Context, bucket k3s.SnapshotBucket, prefix string, refuseLocal bool) (folders []string, _ error) {
+	client, disconnect, err := connectGuarded(bucket, refuseLocal)
+	if err != nil {
+		return nil, err
+	}
+	defer disconnect()
+	for info, err := range entries(ctx, client.Client, bucket.Bucket, prefix) {
+		if err != nil {
+			return nil, err
+		}
+		if folder, isFolder := strings.CutSuffix(info.Key, "/"); isFolder {
+			folders = append(folders, folder)
+		}
+	}
+	return folders, nil
+}
+
+func connectGuarded(bucket k3s.SnapshotBucket, refuseLocal bool) (_ *minio.Core, disconnect func(), _ error) {
+	return connect(bucket, func(transport *http.Transport) (http.RoundTripper, error) {
+		return guard(transport, bucket, refuseLocal)
+	})
+}
+
+// entries yields the files and folders whose path starts with prefix. The sequence ends after an error.
+func entries(ctx context.Context, client *minio.Client, bucket, prefix string) iter.Seq2[minio.ObjectInfo, error] {
+	return func(yield func(minio.ObjectInfo, error) bool) {
+		seen := 0
+		for info := range client.ListObjectsIter(ctx, bucket, minio.ListObjectsOptions{Prefix: prefix}) {
+			switch seen++; {
+			case info.Err != nil:
+				yield(info, describe(info.Err))
+				return
+			case seen > maxObjects:
+				yield(info, errTooMany)
+				return
+			case len(info.Key) <= maxKeyLength && !yield(info, nil):
+				return
+			}
+		}
+		// The iterator ends without an error if the context does.
+		if err := ctx.Err(); err != nil {
+			yield(minio.ObjectInfo{}, describe(err))
+		}
+	}
+}
+
 func list(ctx context.Context, client *minio.Client, folders []k3s.SnapshotBucket) (objects []Object, _ error) {
-	seen := 0
 	for _, folder := range folders {
 		prefix := ""
 		if folder.Folder != "" {
 			prefix = path.Clean(folder.Folder) + "/"
 		}
-		for info := range client.ListObjectsIter(ctx, folder.Bucket, minio.ListObjectsOptions{Prefix: prefix}) {
-			if info.Err != nil {
-				return nil, describe(info.Err)
+		for info, err := range entries(ctx, client, folder.Bucket, prefix) {
+			if err != nil {
+				return nil, err
 			}
-			if seen++; seen > maxObjects {
-				return nil, fmt.Errorf("the folder has more than %d entries", maxObjects)
-			}
-			const maxKeyLength = 1024
-			name := strings.TrimPrefix(info.Key, prefix)
-			if isFile := info.Size > 0 && !strings.Contains(name, "/"); isFile && len(info.Key) <= maxKeyLength {
+			if name := strings.TrimPrefix(info.Key, prefix); info.Size > 0 && !strings.Contains(name, "/") {
 				objects = append(objects, Object{Name: name, Location: folder.Location(name), Created: createdAt(name, info.LastModified), Size: info.Size, key: info.Key})
 			}
+			if len(objects) > maxObjects {
+				return nil, errTooMany
+			}
 		}
-	}
-	// The iterator ends without an error if the context does.
-	if err := ctx.Err(); err != nil {
-		return nil, describe(err)
 	}
 	slices.SortStableFunc(objects, func(a, b Object) int { return b.Created.Compare(a.Created) })
 	return objects, nil

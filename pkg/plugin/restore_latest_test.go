@@ -51,3 +51,16 @@ func TestRestore_SearchesTheBucketForLatest(t *testing.T) {
 	env.Refresh(t, f.controlPlane)
 	assert.Equal(t, requestedAt, f.controlPlane.Spec.Restore.RequestedAt, "the command follows its own restore")
 }
+
+// A backup from before the first snapshot records none.
+func TestRestore_LeavesLatestToTheOperatorIfNoneIsRecorded(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t)
+	f.changeControlPlane(t, func(cp *controlplanev1.KThreesControlPlane) {
+		cp.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.S3 = bootstrapv1.SnapshotS3Spec{Bucket: "bucket", Secret: bootstrapv1.SecretReference{Name: "unreadable"}}
+	})
+	require.Contains(t, f.run(t, "restore", "c", "--from", "latest").err, "the newest snapshot that the operator finds (this computer cannot check: ")
+	f.runWatched(t, "Waiting for the operator", func(interrupt context.CancelFunc) { interrupt() }, "restore", "c", "--from", "latest", "--yes")
+	env.Refresh(t, f.controlPlane)
+	assert.Equal(t, controlplanev1.LatestSnapshot, f.controlPlane.Spec.Restore.Snapshot)
+}

@@ -6,6 +6,7 @@ import (
 	"encoding/hex"
 	"fmt"
 	"maps"
+	"regexp"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
@@ -49,8 +50,15 @@ func DerivedFolder(cluster client.ObjectKey, record *initialization.Record) stri
 // folderFor gives each suffix the same length, because K3s lists a folder by its prefix.
 func folderFor(cluster client.ObjectKey, seed string) string {
 	digest := sha256.Sum256([]byte(seed))
-	return cluster.Namespace + "/" + cluster.Name + "-" + hex.EncodeToString(digest[:4])
+	return folderPrefix(cluster) + hex.EncodeToString(digest[:4])
 }
+
+// folderPrefix is the start of the own folder of every cluster with this name, and folderSuffix matches the rest.
+func folderPrefix(cluster client.ObjectKey) string {
+	return cluster.Namespace + "/" + cluster.Name + "-"
+}
+
+var folderSuffix = regexp.MustCompile(`^[0-9a-f]{8}$`)
 
 // SetFolder records a cluster's own folder in the object, unless the folder is empty or one is already recorded. It does not modify the
 // previous map of annotations.

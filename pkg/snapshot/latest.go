@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -25,6 +26,10 @@ const searchTimeout = 20 * time.Second
 // is unknown which of them is the right one.
 var ErrSeveralClusters = errors.New("the snapshots with the cluster's token contain the data of different clusters")
 
+// ErrOtherFolder means that the cluster's newest snapshot is in a folder that its control plane has no record of. The error that wraps
+// it says how to continue. The folder is not taken over automatically, because a cluster that still runs may use it.
+var ErrOtherFolder = errors.New("the newest snapshot with the cluster's token is in a folder that is not recorded")
+
 // Search finds the newest snapshot of a cluster's data in its bucket. It needs no server, but the credentials of the S3 Secret.
 type Search struct {
 	// Folders is the result of [Folders]. It must not be empty.
@@ -40,6 +45,9 @@ type Search struct {
 
 	// RefuseLocal forbids connections to loopback and link-local addresses. Set it if a tenant has written the settings.
 	RefuseLocal bool
+
+	// lostFolder is the start of the path of the cluster's own folder, if the record of that folder may have been lost.
+	lostFolder string
 }
 
 // NewSearch returns the search for a control plane's snapshots. Its Folders are empty if the spec has no bucket. The reader must be able
@@ -50,6 +58,9 @@ func NewSearch(ctx context.Context, reader client.Reader, cluster client.ObjectK
 	}
 	if record := initialization.Parse(controlPlane).Record; record != nil {
 		q.ClusterUID = record.ClusterUID
+	}
+	if q.ClusterUID == "" && k3s.NeedsSnapshotFolder(&controlPlane.Spec.KThreesConfigSpec) {
+		q.lostFolder = folderPrefix(cluster)
 	}
 	if q.TokenHashes = TokenHashes(ctx, reader, cluster); len(q.TokenHashes) > 0 {
 		return q, nil
@@ -65,11 +76,45 @@ func NewSearch(ctx context.Context, reader client.Reader, cluster client.ObjectK
 }
 
 // Newest returns the cluster's newest snapshot, or nil if the bucket has none.
-func (q Search) Newest(ctx context.Context) (newest *Snapshot, _ error) {
+func (q Search) Newest(ctx context.Context) (*Snapshot, error) {
 	ctx, cancel := context.WithTimeout(ctx, searchTimeout)
 	defer cancel()
+	unrecorded, err := q.unrecordedFolders(ctx)
+	if err != nil {
+		return nil, err
+	}
+	newest, err := q.newestIn(ctx, slices.Concat(q.Folders, unrecorded))
+	for _, folder := range unrecorded {
+		if newest != nil && newest.Location == folder.Location(newest.Name) {
+			return nil, fmt.Errorf("%w: %s. If no running cluster uses that folder, set the annotation %s=%s on the KThreesControlPlane",
+				ErrOtherFolder, newest.Location, controlplanev1.SnapshotFolderAnnotation, folder.Folder)
+		}
+	}
+	return newest, err
+}
+
+// unrecordedFolders returns the other folders that may be the cluster's own. Without them, a cluster that was recreated from its
+// manifest and its keys would get an old snapshot from the top level of the bucket.
+func (q Search) unrecordedFolders(ctx context.Context) (folders []k3s.SnapshotBucket, _ error) {
+	if q.lostFolder == "" {
+		return nil, nil
+	}
+	bucket := q.Folders[0]
+	paths, err := etcdsnapshot.Folders(ctx, bucket, q.lostFolder, q.RefuseLocal)
+	if err != nil {
+		return nil, fmt.Errorf("listing bucket %s: %w", bucket.Bucket, err)
+	}
+	for _, bucket.Folder = range paths {
+		if suffix, found := strings.CutPrefix(bucket.Folder, q.lostFolder); found && folderSuffix.MatchString(suffix) && bucket != q.Folders[0] {
+			folders = append(folders, bucket)
+		}
+	}
+	return folders, nil
+}
+
+func (q Search) newestIn(ctx context.Context, folders []k3s.SnapshotBucket) (newest *Snapshot, _ error) {
 	newestUID := ""
-	for object, err := range etcdsnapshot.Objects(ctx, q.Folders, q.RefuseLocal) {
+	for object, err := range etcdsnapshot.Objects(ctx, folders, q.RefuseLocal) {
 		if err != nil {
 			return nil, fmt.Errorf("listing bucket %s: %w", q.Folders[0].Bucket, err)
 		}

@@ -7,9 +7,16 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/token"
 	"github.com/capk3s/capk3s/test/fakebucket"
 )
 
@@ -51,6 +58,39 @@ func TestSearch_FindsTheNewestSnapshotOfTheClustersData(t *testing.T) {
 			}
 		})
 	}
+}
+
+// A cluster that is recreated from its manifest and its keys has no record of its folder.
+func TestSearch_SelectsNoOlderSnapshotIfTheFolderIsNotRecorded(t *testing.T) {
+	const folder = "ns/c-0a1b2c3d"
+	ours := k3s.TokenHash("ours")
+	bucket := fakebucket.Start(t,
+		fakebucket.Object{Key: "before-the-folder-100", ClusterUID: "real", TokenHash: ours},
+		fakebucket.Object{Key: folder + "/newest-200", ClusterUID: "real", TokenHash: ours},
+		fakebucket.Object{Key: "ns/c-11111111/second-site-300", ClusterUID: "different", TokenHash: "theirs"},
+		fakebucket.Object{Key: "ns/c-copy-22222222/copy-400", ClusterUID: "real", TokenHash: ours},
+	)
+	reader := fake.NewClientBuilder().WithObjects(
+		&corev1.Secret{Namespace: "ns", Name: token.SecretName("c"), Data: map[string][]byte{"value": []byte("ours")}},
+		&corev1.Secret{Namespace: "ns", Name: "s3", Data: map[string][]byte{"etcd-s3-access-key": []byte("a"), "etcd-s3-secret-key": []byte("s")}},
+	).Build()
+	controlPlane := &controlplanev1.KThreesControlPlane{ObjectMeta: metav1.ObjectMeta{Namespace: "ns"}}
+	controlPlane.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.S3 = bootstrapv1.SnapshotS3Spec{
+		Bucket: bucket.Bucket, Endpoint: bucket.Endpoint, Insecure: new(true), Proxy: bucket.Proxy, Secret: bootstrapv1.SecretReference{Name: "s3"},
+	}
+	find := func() (*Snapshot, error) {
+		search, err := NewSearch(t.Context(), reader, client.ObjectKey{Namespace: "ns", Name: "c"}, controlPlane)
+		require.NoError(t, err)
+		return search.Newest(t.Context())
+	}
+	newest, err := find()
+	require.Nil(t, newest)
+	require.ErrorContains(t, err, controlplanev1.SnapshotFolderAnnotation+"="+folder)
+
+	SetFolder(controlPlane, folder)
+	newest, err = find()
+	require.NoError(t, err)
+	assert.Equal(t, "newest-200", newest.Name)
 }
 
 func TestSearch_ReportsWhyItCannotListTheBucket(t *testing.T) {

@@ -29,6 +29,8 @@ type entry struct {
 	LastModified time.Time
 }
 
+type folder struct{ Prefix string }
+
 // Start serves the objects until the test ends, and returns the settings for the bucket's top level. It accepts any credentials.
 func Start(t *testing.T, objects ...Object) k3s.SnapshotBucket {
 	t.Helper()
@@ -40,11 +42,19 @@ func Start(t *testing.T, objects ...Object) k3s.SnapshotBucket {
 			var result struct {
 				XMLName  xml.Name `xml:"ListBucketResult"`
 				Contents []entry
+
+				CommonPrefixes []folder
 			}
+			prefix, delimiter := r.URL.Query().Get("prefix"), r.URL.Query().Get("delimiter")
 			for _, object := range objects {
-				name, found := strings.CutPrefix(object.Key, r.URL.Query().Get("prefix"))
-				if delimiter := r.URL.Query().Get("delimiter"); found && (delimiter == "" || !strings.Contains(name, delimiter)) {
+				name, found := strings.CutPrefix(object.Key, prefix)
+				first, _, nested := strings.Cut(name, delimiter)
+				switch parent := (folder{prefix + first + delimiter}); {
+				case !found:
+				case delimiter == "" || !nested:
 					result.Contents = append(result.Contents, entry{object, 1, uploaded})
+				case !slices.Contains(result.CommonPrefixes, parent):
+					result.CommonPrefixes = append(result.CommonPrefixes, parent)
 				}
 			}
 			_ = xml.NewEncoder(w).Encode(result) // The client reports an incomplete response.

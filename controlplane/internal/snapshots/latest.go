@@ -26,6 +26,8 @@ func (c *Catalog) latest() (*snapshot.Snapshot, *refusal.Error) {
 		return recorded, nil
 	case errors.Is(search.Err, snapshot.ErrSeveralClusters):
 		return nil, refusal.New(UnavailableReason, `Cannot resolve "latest": %v. Set spec.restore.snapshot to the name of a snapshot`, search.Err)
+	case errors.Is(search.Err, snapshot.ErrOtherFolder):
+		return nil, refusal.New(UnavailableReason, `Cannot resolve "latest": %v`, search.Err)
 	case search.Err == nil && search.Newest == nil:
 		return nil, refusal.New(UnavailableReason, `Cannot resolve "latest": the bucket has no snapshot of this cluster at %s. Correct `+
 			"etcdSnapshots.s3, or set spec.restore.snapshot to the path of a file on the new server", snapshot.SettingsOf(c.ControlPlane).Bucket.Location(""))

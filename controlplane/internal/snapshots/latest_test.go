@@ -15,6 +15,7 @@ import (
 
 // At testTime, a scheduled snapshot is due. The recorded one is from the previous run.
 func TestResolve_UsesTheRecordForLatestOnlyIfItIsComplete(t *testing.T) {
+	errNoCredentials := errors.New("no credentials")
 	found := func(newest *snapshot.Snapshot) func(*Catalog) {
 		return func(c *Catalog) { c.Search = &BucketSearch{Newest: newest} }
 	}
@@ -27,6 +28,7 @@ func TestResolve_UsesTheRecordForLatestOnlyIfItIsComplete(t *testing.T) {
 		"the bucket has a newer one":          {time.Hour, found(new(taken("newer", inBucket, 0))), "newer"},
 		"the recorded one was deleted":        {-time.Hour, found(new(taken("older", inBucket, 24*time.Hour))), "older"},
 		"the bucket has none":                 {-time.Hour, found(nil), ""},
+		"a different folder has a newer one":  {-time.Hour, func(c *Catalog) { c.Search.Err = snapshot.ErrOtherFolder }, ""},
 		"no snapshot was due":                 {-time.Hour, func(*Catalog) {}, "recorded"},
 		"a snapshot was due":                  {time.Hour, func(*Catalog) {}, ""},
 		"the list was seen after it was due":  {time.Hour, func(c *Catalog) { c.ListSeen = testTime.Add(time.Minute) }, "recorded"},
@@ -48,12 +50,12 @@ func TestResolve_UsesTheRecordForLatestOnlyIfItIsComplete(t *testing.T) {
 			c := newCatalog(taken("recorded", inBucket, 12*time.Hour))
 			c.ControlPlane.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.S3.Bucket = "b"
 			c.ControlPlane.Spec.Restore.Snapshot = controlplanev1.LatestSnapshot
-			c.Now, c.Search = testTime.Add(tc.now), &BucketSearch{Err: errors.New("no credentials")}
+			c.Now, c.Search = testTime.Add(tc.now), &BucketSearch{Err: errNoCredentials}
 			tc.change(c)
 			assert.Equal(t, tc.want, c.Requested().Name)
 			refused := c.CheckRequest()
 			require.Equal(t, tc.want == "", refused != nil)
-			if refused != nil && c.Search.Err != nil {
+			if refused != nil && errors.Is(c.Search.Err, errNoCredentials) {
 				assert.Contains(t, refused.Message, "(no credentials). The newest recorded snapshot is recorded")
 			}
 		})

@@ -92,7 +92,12 @@ func describeSnapshot(ctx context.Context, s *target.Scope, f *restoreFlags, now
 	if !wanted.Created.IsZero() {
 		taken = fmt.Sprintf(" of %s (%s ago)", wanted.Created.UTC().Format(time.RFC3339), duration.HumanDuration(now.Sub(wanted.Created.Time)))
 	}
-	if wanted.searchErr != nil {
+	description := "snapshot " + output.OneLine(wanted.Name)
+	switch {
+	case wanted.searchErr == nil:
+	case wanted.Name == "":
+		description = fmt.Sprintf("the newest snapshot that the operator finds (this computer cannot check: %v)", wanted.searchErr)
+	default:
 		taken += fmt.Sprintf(", or a newer one that the operator finds (this computer cannot check: %v)", wanted.searchErr)
 	}
 	if last := lastRestore(s, f); last.Status == metav1.ConditionTrue {
@@ -101,7 +106,7 @@ func describeSnapshot(ctx context.Context, s *target.Scope, f *restoreFlags, now
 	if !f.discard && conditions.IsTrue(s.KThrees(), controlplanev1.AvailableCondition) {
 		taken += "; the control plane was recently available. If it is still reachable, the operator will refuse the restore unless you add --discard-current-data"
 	}
-	return "snapshot " + output.OneLine(wanted.Name) + taken + restoreEffectOnTokens(s, wanted.Snapshot), nil
+	return description + taken + restoreEffectOnTokens(s, wanted.Snapshot), nil
 }
 
 // restoreEffectOnTokens returns a remark if the restore causes a token rotation, and otherwise "".

@@ -22,7 +22,7 @@ type source struct {
 	// request is the value for spec.restore.snapshot.
 	request string
 
-	// searchErr says why the bucket was not searched for "latest". Snapshot is then only the newest one in the record.
+	// searchErr says why the bucket was not searched for "latest". Snapshot is then only the newest one in the record, or zero.
 	searchErr error
 }
 
@@ -62,12 +62,18 @@ func (f *restoreFlags) findLatest(ctx context.Context, s *target.Scope, known []
 	switch searched := len(search.Folders) > 0 && found.searchErr == nil; {
 	case errors.Is(found.searchErr, snapshot.ErrSeveralClusters):
 		return source{}, fmt.Errorf("the latest snapshot of Cluster %s is unknown, because %w: %s", cluster, found.searchErr, instead)
+	case errors.Is(found.searchErr, snapshot.ErrOtherFolder):
+		return source{}, fmt.Errorf("the latest snapshot of Cluster %s cannot be restored, because %w", cluster, found.searchErr)
 	case searched && newest == nil:
 		return source{}, fmt.Errorf("the bucket has no snapshot of Cluster %s at %s: %s", cluster, search.Folders[0].Location(""), instead)
 	case !searched:
 		known = snapshot.WithTokens(known, snapshot.TokenHashes(ctx, s.Client, cluster))
-		if newest = snapshot.Find(known, controlplanev1.LatestSnapshot); newest == nil {
-			return source{}, errors.Join(fmt.Errorf("no S3 snapshot is recorded for Cluster %s: %s", cluster, instead), found.searchErr)
+		switch newest = snapshot.Find(known, controlplanev1.LatestSnapshot); {
+		case newest != nil:
+		case found.searchErr != nil:
+			return found, nil
+		default:
+			return source{}, fmt.Errorf("no S3 snapshot is recorded for Cluster %s: %s", cluster, instead)
 		}
 	case !slices.Contains(search.TokenHashes, newest.TokenHash) && !f.ignoreTokenHash:
 		return source{}, fmt.Errorf("the latest snapshot of Cluster %s, %s, needs an unknown token (hash %s): restore a newer backup of the keys, "+
