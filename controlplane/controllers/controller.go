@@ -153,12 +153,13 @@ func (r *Reconciler) reconcile(ctx context.Context, cluster *clusterv1.Cluster, 
 	}
 	if conflict := s.OwnershipConflict(); conflict != nil {
 		r.reportOwnershipConflict(s, conflict.Reason, conflict.Message)
-		return ctrl.Result{}, nil
+		return ctrl.Result{}, r.prepareForDeletion(ctx, s)
 	}
 	if err := r.readExpiring(ctx, s); err != nil {
 		return ctrl.Result{}, err
 	}
 	p, err := r.run(ctx, s, r)
+	err = errors.Join(err, r.prepareForDeletion(ctx, s))
 	// A token rotation on the servers causes no watch event, so the token is verified periodically.
 	p.requeue(token.CheckInterval)
 	s.memory.resyncs.scheduled(r.now())

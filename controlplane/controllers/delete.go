@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/collections"
@@ -51,12 +52,31 @@ func (r *Reconciler) reconcileDelete(ctx context.Context, s *scope) (ctrl.Result
 	return ctrl.Result{RequeueAfter: slowPoll}, err
 }
 
+// prepareForDeletion adds the Cluster as an owner of the servers and the keys if the reconcile has not reached all of them. A
+// foreground deletion would remove them before [Reconciler.awaitSuccessor] runs.
+func (r *Reconciler) prepareForDeletion(ctx context.Context, s *scope) error {
+	reconciled := s.credentials.Token != nil && s.credentials.Certificates != nil
+	if reconciled || clustersecret.OwnedByPreviousCluster(s.ControlPlane, s.Cluster) {
+		return nil
+	}
+	keeper := r.keeper(s)
+	// This state can last, so a missing Secret must not cost a request. The update of a stale cache starts the next reconcile.
+	keeper.APIReader = r.Client
+	if err := r.keepWithCluster(ctx, s, keeper); !apierrors.IsConflict(err) {
+		return err
+	}
+	return nil
+}
+
+func (r *Reconciler) keepWithCluster(ctx context.Context, s *scope, keeper clustersecret.Keeper) error {
+	return errors.Join(keeper.KeepWithCluster(ctx, credentials.SecretNames(s.Cluster.Name)...), r.writer(s).KeepWithCluster(ctx))
+}
+
 // awaitSuccessor keeps the servers and the keys until a different control plane has adopted the servers. The finalizer stays until
 // then, because Cluster API would not delete the servers with the Cluster. The Machines keep their hooks: like an operator that is
 // down, the control plane starts and continues no operation.
 func (r *Reconciler) awaitSuccessor(ctx context.Context, s *scope) error {
-	keeper := r.keeper(s)
-	if err := errors.Join(keeper.KeepWithCluster(ctx, credentials.SecretNames(s.Cluster.Name)...), r.writer(s).KeepWithCluster(ctx)); err != nil {
+	if err := r.keepWithCluster(ctx, s, r.keeper(s)); err != nil {
 		return err
 	}
 	remaining, err := r.remainingServers(ctx, s)
@@ -77,7 +97,7 @@ func (r *Reconciler) awaitSuccessor(ctx context.Context, s *scope) error {
 
 func successorMessage(s *scope, servers collections.Machines) string {
 	ref := s.Cluster.Spec.ControlPlaneRef
-	successor, action := "a new control plane", "Create a KThreesControlPlane and reference it in the Cluster's spec.controlPlaneRef, or delete the Cluster"
+	successor, action := "a different control plane", "Reference a new or the previous KThreesControlPlane in the Cluster's spec.controlPlaneRef, or delete the Cluster"
 	if !s.Referenced() {
 		successor, action = ref.Kind+" "+ref.Name, "Create that control plane, or read its Available condition"
 	}
@@ -127,8 +147,8 @@ func finishDeletion(s *scope) {
 	controllerutil.RemoveFinalizer(s.ControlPlane, controlplanev1.Finalizer)
 }
 
-// deleteWithoutCluster removes the finalizer of a control plane that has outlived its Cluster, unless a server is left. Cluster API
-// does not wait for a control plane that the Cluster no longer references.
+// deleteWithoutCluster removes the finalizer of a control plane that no Cluster owns, unless a server is left. Cluster API neither
+// waits for a control plane that the Cluster no longer references, nor owns it again after a restore.
 func (r *Reconciler) deleteWithoutCluster(ctx context.Context, controlPlane *controlplanev1.KThreesControlPlane) (finished bool, _ error) {
 	name := controlPlane.Labels[clusterv1.ClusterNameLabel]
 	if name == "" {

@@ -31,7 +31,7 @@ type Start struct {
 	// BeforePause runs even if the cluster is paused, and returns true to end the reconcile. It may be nil.
 	BeforePause func(*clusterv1.Cluster) (bool, error)
 
-	// WithoutCluster is called for a deleted control plane whose Cluster no longer exists, and returns true if it has finished the
+	// WithoutCluster is called for a deleted control plane that no existing Cluster owns, and returns true if it has finished the
 	// deletion. It may be nil.
 	WithoutCluster func() (bool, error)
 }
@@ -50,15 +50,18 @@ func (s Start) Read(ctx context.Context, key client.ObjectKey, controlPlane paus
 		return nil, nil
 	}
 	cluster, err := util.GetOwnerCluster(ctx, s.Client, metav1.ObjectMeta{Namespace: key.Namespace, OwnerReferences: controlPlane.GetOwnerReferences()})
-	switch missing := apierrors.IsNotFound(err); {
-	case missing && !controlPlane.GetDeletionTimestamp().IsZero():
-		if s.WithoutCluster != nil {
-			if finished, err := s.WithoutCluster(); err != nil || finished {
-				return nil, err
-			}
+	missing, deleted := apierrors.IsNotFound(err), !controlPlane.GetDeletionTimestamp().IsZero()
+	unowned := err == nil && cluster == nil
+	if deleted && (missing || unowned) && s.WithoutCluster != nil {
+		if finished, err := s.WithoutCluster(); err != nil || finished {
+			return nil, err
 		}
+	}
+	switch {
+	case missing && deleted:
 		s.Recorder.Eventf(controlPlane, nil, corev1.EventTypeWarning, "ClusterMissing", "Delete",
-			"The servers cannot be deleted because Cluster %s does not exist. Create the Cluster again, then delete it", controlPlane.GetLabels()[clusterv1.ClusterNameLabel])
+			"The servers cannot be deleted because Cluster %s does not exist. Create the Cluster again with this control plane in spec.controlPlaneRef, then delete it",
+			controlPlane.GetLabels()[clusterv1.ClusterNameLabel])
 		return nil, nil
 	case err != nil && !missing:
 		return nil, fmt.Errorf("reading the Cluster of control plane %s: %w", key.Name, err)

@@ -97,9 +97,9 @@ func (g *Group) List(ctx context.Context, reader client.Reader) (own, foreign co
 	foreign = all.Filter(g.hasOtherController)
 	switch {
 	case g.ControlPlane.DeletionTimestamp.IsZero():
-	case g.Referenced() && !g.Cluster.DeletionTimestamp.IsZero():
-		// Cluster API waits only for the control plane that the Cluster references, so that control plane also deletes the servers
-		// that it has not yet adopted from its predecessor.
+	case g.Referenced():
+		// Cluster API waits only for the control plane that the Cluster references. That control plane therefore also waits for the
+		// servers that it has not yet adopted from its predecessor, and deletes them with the Cluster.
 		own = all.Filter(ofAnyControlPlane)
 		foreign = foreign.Difference(own)
 	default:

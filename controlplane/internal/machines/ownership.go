@@ -14,6 +14,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/localvolume"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
@@ -55,11 +56,11 @@ func (g *Group) noForeignMachines() *refusal.Error {
 }
 
 // allAdoptable returns an error if the control plane cannot adopt one of the Machines that have no controller. It skips Machines
-// that are labeled with this control plane's name, because they already belonged to it.
+// that are labeled with this control plane's name, because they already belonged to it, and retired servers, which are never upgraded.
 func (g *Group) allAdoptable() *refusal.Error {
 	for _, name := range Names(g.Machines) {
 		machine := g.Machines[name]
-		if metav1.GetControllerOf(machine) != nil || g.hasControlPlaneLabel(machine) {
+		if metav1.GetControllerOf(machine) != nil || g.hasControlPlaneLabel(machine) || localvolume.IsRetired(machine) {
 			continue
 		}
 		if cause := adoptionObstacle(machine, g.ControlPlane.Spec.Version); cause != "" {

@@ -19,14 +19,16 @@ func (g *Group) Referenced() bool {
 	return clustersecret.CheckControlPlaneRef(g.Cluster, g.ControlPlane) == nil
 }
 
-// KeepWithCluster makes the Machines of a deleted control plane outlive it. If the Cluster references a different control plane,
-// it also removes their controller reference, so that the successor can adopt them.
+// KeepWithCluster makes the Machines outlive the control plane. If that is deleted and the Cluster references a different one, it also
+// removes their controller reference, so that the successor can adopt them.
 func (w *Writer) KeepWithCluster(ctx context.Context) error {
-	handsOver := !w.Referenced()
+	deleted := !w.ControlPlane.DeletionTimestamp.IsZero()
+	handsOver := deleted && !w.Referenced()
 	for _, name := range Names(w.Machines) {
 		machine := w.Machines[name]
 		releases := handsOver && metav1.GetControllerOf(machine) != nil
-		if clustersecret.OwnedByCluster(machine, w.Cluster) && !releases {
+		unadopted := !deleted && !metav1.IsControlledBy(machine, w.ControlPlane)
+		if safe := clustersecret.OwnedByCluster(machine, w.Cluster) && !releases; safe || unadopted {
 			continue
 		}
 		kept := machine.DeepCopy()
