@@ -42,8 +42,13 @@ func (r *Reconciler) recovery(s *scope) *credentials.Recovery {
 	usesBucket := bucket != nil || settings.Effective("etcd-s3") == "true" || listedInBucket
 	return &credentials.Recovery{
 		Keeper: r.keeper(s), Record: s.record, External: usesBucket || !s.embeddedEtcd() || settings.HasDatastore(), Bucket: bucket,
-		Version: spec.Version, Encrypted: settings.Effective("secrets-encryption") == "true",
+		Version: spec.Version, Encrypted: settings.Effective("secrets-encryption") == "true", InUse: s.hasServerWithNode(),
 	}
+}
+
+// hasServerWithNode reports whether a server has joined the cluster. A restored Machine has no Node until the cluster is reachable.
+func (s *scope) hasServerWithNode() bool {
+	return len(s.Active().Filter(collections.HasNode())) > 0
 }
 
 func (r *Reconciler) credentialsInput(s *scope) credentials.Input {

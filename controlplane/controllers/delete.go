@@ -43,6 +43,9 @@ func (r *Reconciler) reconcileDelete(ctx context.Context, s *scope) (ctrl.Result
 	}
 	superseded := !s.Referenced() && len(s.Machines) == 0
 	if superseded || len(workers) == 0 {
+		if err := r.copyLastRecords(ctx, s); err != nil {
+			return ctrl.Result{}, err
+		}
 		return ctrl.Result{RequeueAfter: slowPoll}, r.deleteServers(ctx, s, r.leaveKeys)
 	}
 	reportDeleting(s, controlplanev1.WaitingForWorkersDeletionReason, "Waiting for workers to be deleted: "+clog.StringListToString(workers))
@@ -123,6 +126,17 @@ func (r *Reconciler) deleteServers(ctx context.Context, s *scope, last func(cont
 	}
 	reportDeleting(s, controlplanev1.WaitingForMachinesDeletionReason, "Waiting for servers to be deleted: "+clog.StringListToString(machines.Names(remaining)))
 	return r.deleteMachines(ctx, s)
+}
+
+// copyLastRecords updates the recovery Secret before the servers are deleted, because its copies are not replaced afterwards.
+func (r *Reconciler) copyLastRecords(ctx context.Context, s *scope) error {
+	if !s.Referenced() || !s.hasServerWithNode() {
+		return nil
+	}
+	if err := r.loadRecords(ctx, s); err != nil {
+		return err
+	}
+	return r.recovery(s).Update(ctx, &credentials.Result{})
 }
 
 // leaveKeys completes the recovery Secret, unless no server ever had the keys.

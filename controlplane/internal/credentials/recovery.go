@@ -26,8 +26,12 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// copiesKey is the key of the recovery Secret that holds the cluster's Secrets, as a List for kubectl create.
-const copiesKey = "secrets.json"
+const (
+	// copiesKey is the key of the recovery Secret that holds the cluster's Secrets, as a List for kubectl create.
+	copiesKey = "secrets.json"
+
+	encryptionKey = "secrets-encryption"
+)
 
 // Recovery maintains the recovery Secret: a copy of the keys that a cluster's snapshots in a bucket or its external datastore need.
 // That Secret has no owner, so it outlives the Cluster like the data. It is written while the cluster runs, because a foreground
@@ -38,6 +42,10 @@ type Recovery struct {
 
 	// External is true if the cluster has snapshots in a bucket or an external datastore.
 	External bool
+
+	// InUse is true if a server has started with the cluster's Secrets and spec. Otherwise they may come from an outdated backup or
+	// manifest, and replace nothing in the recovery Secret.
+	InUse bool
 
 	// Bucket is the location of the snapshots. It is nil if there is none, or if it is unknown.
 	Bucket *k3s.SnapshotBucket
@@ -132,11 +140,16 @@ func (r *Recovery) fill(secret *corev1.Secret, copies []byte) {
 		secret.Data = map[string][]byte{}
 	}
 	secret.Data[copiesKey] = copies
-	secret.Data["version"] = []byte(r.Version)
-	secret.Data["secrets-encryption"] = []byte(strconv.FormatBool(r.Encrypted))
+	// Encryption cannot be turned off, but the Secret with its drop-in file can be deleted before the Cluster.
+	encrypted := r.Encrypted || string(secret.Data[encryptionKey]) == "true"
+	settings := map[string]string{"version": r.Version, encryptionKey: strconv.FormatBool(encrypted)}
 	if r.Bucket != nil {
-		secret.Data["bucket"] = []byte(r.Bucket.Bucket)
-		secret.Data["folder"] = []byte(r.Bucket.Folder)
+		settings["bucket"], settings["folder"] = r.Bucket.Bucket, r.Bucket.Folder
+	}
+	for key, value := range settings {
+		if _, found := secret.Data[key]; r.InUse || !found {
+			secret.Data[key] = []byte(value)
+		}
 	}
 }
 
@@ -173,7 +186,7 @@ func (r *Recovery) copies(ctx context.Context, reader client.Reader, previous []
 		case i < 0 && usable:
 			list.Items = append(list.Items, portable(current, nil))
 		case i < 0:
-		case !usable || !replaces[name]:
+		case !usable || !replaces[name] || !r.InUse:
 			list.Items = append(list.Items, before.Items[i])
 		case name == token.SnapshotSecretName(cluster):
 			list.Items = append(list.Items, portable(current, before.Items[i].Data))

@@ -1,7 +1,9 @@
 package credentials
 
 import (
+	"context"
 	"encoding/json"
+	"errors"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -20,7 +22,9 @@ func withBucket(t *testing.T) (*fixture, *Recovery, Result) {
 	result := f.initialize(t, initialization.Served)
 	f.Record.ClusterUID = "data"
 	require.NoError(t, token.KeepForSnapshots(t.Context(), f.Keeper, result.Token))
-	r := &Recovery{Keeper: f.Keeper, Record: f.Record, External: true, Bucket: &k3s.SnapshotBucket{Bucket: "b", Folder: "f"}, Version: "v1", Encrypted: true}
+	r := &Recovery{
+		Keeper: f.Keeper, Record: f.Record, External: true, InUse: true, Bucket: &k3s.SnapshotBucket{Bucket: "b", Folder: "f"}, Version: "v1", Encrypted: true,
+	}
 	require.NoError(t, r.Update(t.Context(), &result))
 	return f, r, result
 }
@@ -105,4 +109,21 @@ func TestRecoveryName_IdentifiesTheDataAndItsKeys(t *testing.T) {
 	assert.NotEqual(t, name, r.Name(), "a new cluster with the same CAs")
 	r.Record = &initialization.Record{ClusterUID: "data", Certificates: map[string]string{"root": "other"}}
 	assert.NotEqual(t, name, r.Name(), "a new cluster that reports the previous cluster's UID")
+}
+
+// The backup predates a rotation, and no server runs that could reject its keys.
+func TestRecoveryUpdate_KeepsItsCopiesWhenAnOlderBackupIsRestored(t *testing.T) {
+	f, r, _ := withBucket(t)
+	before := f.secret(t, r.Name()).Data
+	f.deleteSecret(t, "c1-token")
+	f.createSecret(t, "c1-token", "value", "older")
+	f.NeedsNewServer, f.Phase = true, initialization.Lost
+	f.Reachable = func(context.Context) error { return errors.New("no server") }
+	result := f.reconcile(t)
+	require.NotNil(t, result.Token)
+	r.InUse, r.Version, r.Bucket = false, "v0", &k3s.SnapshotBucket{Bucket: "b", Folder: "older"}
+
+	require.NoError(t, r.Update(t.Context(), &result))
+	require.NoError(t, r.Leave(t.Context()))
+	assert.True(t, assert.ObjectsAreEqual(before, f.secret(t, r.Name()).Data), "the recovery Secret has changed")
 }

@@ -92,6 +92,7 @@ func (r *Reconciler) reconcileCredentials(ctx context.Context, s *scope, stored 
 func (r *Reconciler) recovery(s *scope) *credentials.Recovery {
 	return &credentials.Recovery{
 		Keeper: r.keeper(s), Record: s.record, External: !s.usesSQLite(), Version: s.spec().Version, Encrypted: encryption.Enabled(s.k3sSpec()),
+		InUse: s.anyReady(),
 	}
 }
 
