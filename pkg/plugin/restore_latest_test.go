@@ -2,6 +2,10 @@ package plugin_test
 
 import (
 	"context"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -63,4 +67,34 @@ func TestRestore_LeavesLatestToTheOperatorIfNoneIsRecorded(t *testing.T) {
 	f.runWatched(t, "Waiting for the operator", func(interrupt context.CancelFunc) { interrupt() }, "restore", "c", "--from", "latest", "--yes")
 	env.Refresh(t, f.controlPlane)
 	assert.Equal(t, controlplanev1.LatestSnapshot, f.controlPlane.Spec.Restore.Snapshot)
+}
+
+// Behind a firewall, each search takes its whole time limit.
+func TestRestore_SearchesTheBucketsOfSeveralClustersAtOnce(t *testing.T) {
+	t.Parallel()
+	var searches atomic.Int32
+	both := make(chan struct{})
+	endpoint := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if searches.Add(1) == 2 {
+			close(both)
+		}
+		select {
+		case <-both:
+		case <-r.Context().Done():
+		}
+		w.WriteHeader(http.StatusForbidden)
+	}))
+	defer endpoint.Close()
+	f := newFixture(t)
+	env.Create(t, envtest.Secret(f.cluster, "s3", map[string]string{"etcd-s3-access-key": "access", "etcd-s3-secret-key": "secret"}))
+	for _, name := range []string{"first", "second"} {
+		f.another(t, name).changeControlPlane(t, func(cp *controlplanev1.KThreesControlPlane) {
+			metav1.SetMetaDataAnnotation(&cp.ObjectMeta, controlplanev1.InitializedAnnotation, `{"served":true,"clusterUID":"real"}`)
+			cp.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.S3 = bootstrapv1.SnapshotS3Spec{
+				Bucket: "bucket", Endpoint: endpoint.Listener.Addr().String(), Insecure: new(true), Proxy: "none", Secret: bootstrapv1.SecretReference{Name: "s3"},
+			}
+		})
+	}
+	question := f.run(t, "restore", "--all", "--from", "latest").err
+	assert.Equal(t, 2, strings.Count(question, "responded with status 403"), question)
 }

@@ -97,6 +97,7 @@ func describeSnapshot(ctx context.Context, s *target.Scope, f *restoreFlags, now
 	case wanted.searchErr == nil:
 	case wanted.Name == "":
 		description = fmt.Sprintf("the newest snapshot that the operator finds (this computer cannot check: %v)", wanted.searchErr)
+		taken = ""
 	default:
 		taken += fmt.Sprintf(", or a newer one that the operator finds (this computer cannot check: %v)", wanted.searchErr)
 	}

@@ -30,7 +30,10 @@ type source struct {
 // the prompt has named.
 func (f *restoreFlags) sourceOf(ctx context.Context, s *target.Scope) (found source, err error) {
 	cluster := client.ObjectKeyFromObject(s.Cluster)
-	if found, resolved := f.sources[cluster]; resolved {
+	f.sourcesMutex.Lock()
+	found, resolved := f.sources[cluster]
+	f.sourcesMutex.Unlock()
+	if resolved {
 		return found, nil
 	}
 	known, err := snapshot.RecordOf(s.KThrees())
@@ -44,6 +47,8 @@ func (f *restoreFlags) sourceOf(ctx context.Context, s *target.Scope) (found sou
 		found.Snapshot = *recorded
 	}
 	if err == nil {
+		f.sourcesMutex.Lock()
+		defer f.sourcesMutex.Unlock()
 		f.sources[cluster] = found
 	}
 	return found, err

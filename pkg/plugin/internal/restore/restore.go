@@ -9,9 +9,11 @@ import (
 	"io"
 	"path"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/spf13/cobra"
+	"golang.org/x/sync/errgroup"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
@@ -43,8 +45,9 @@ type restoreFlags struct {
 	all, allNamespaces bool
 	selector           string
 
-	// sources holds the results of [restoreFlags.sourceOf] by Cluster.
-	sources map[client.ObjectKey]source
+	// sources holds the results of [restoreFlags.sourceOf] by Cluster. The mutex guards it while [checkRestores] runs.
+	sources      map[client.ObjectKey]source
+	sourcesMutex sync.Mutex
 }
 
 // Command returns the command "restore".
@@ -112,17 +115,14 @@ func restoreSnapshots(ctx context.Context, c *cli.Env, cmd *cobra.Command, f *re
 	var wanted []*target.Scope
 	prompt := !f.yes
 	follower := &cli.Follower{Timeout: f.timeout, Progress: cmd.ErrOrStderr(), Providers: scopes[0].Client.WatchProviders()}
-	for _, s := range scopes {
+	problems := checkRestores(ctx, scopes, f)
+	for i, s := range scopes {
 		follower.CheckProviders(ctx, cli.Reading{Cluster: s.Cluster})
-		if target.IsHosted(s.Cluster) {
-			failed = errors.Join(failed, target.NotApplicable(s.Cluster, hostedRestore))
+		if problems[i] != nil {
+			failed = errors.Join(failed, problems[i])
 			continue
 		}
-		err := checkRestore(ctx, s, f)
-		last := lastRestore(s, f)
-		switch {
-		case err != nil:
-			failed = errors.Join(failed, err)
+		switch last := lastRestore(s, f); {
 		// Follow a restore that is already in progress instead of requesting a new one, if it matches the command-line flags.
 		// With --all or --selector, follow any restore in progress, even from a different snapshot.
 		case (last.Reason != "" || f.all || f.selector != "") && isRestoring(s, c.Now()):
@@ -182,8 +182,28 @@ func restoreSnapshots(ctx context.Context, c *cli.Env, cmd *cobra.Command, f *re
 	return cmp.Or(failed, err)
 }
 
+// checkRestores returns the result of [checkRestore] for each cluster. It checks many at once, because the search of a bucket behind a
+// firewall takes its whole time limit.
+func checkRestores(ctx context.Context, scopes []*target.Scope, f *restoreFlags) []error {
+	const maxSearches = 50
+	problems := make([]error, len(scopes))
+	var group errgroup.Group
+	group.SetLimit(maxSearches)
+	for i, s := range scopes {
+		group.Go(func() error {
+			problems[i] = checkRestore(ctx, s, f)
+			return nil
+		})
+	}
+	_ = group.Wait() // No function returns an error.
+	return problems
+}
+
 // checkRestore returns an error if a request to restore the snapshot would have no effect.
 func checkRestore(ctx context.Context, s *target.Scope, f *restoreFlags) error {
+	if target.IsHosted(s.Cluster) {
+		return target.NotApplicable(s.Cluster, hostedRestore)
+	}
 	name := client.ObjectKeyFromObject(s.KThrees())
 	switch {
 	case f.from == "":
