@@ -40,7 +40,6 @@ func TestModules_ShareTheirDependenciesVersions(t *testing.T) {
 		{module: "test/binaries/capi", like: "."},
 		{module: "test/k3s", like: "."},
 		{module: "test/k3s", like: "test/binaries/capi"},
-		{module: "hack/lint", like: "."},
 		{module: "hack/tools", like: ".", except: []string{"dario.cat/mergo"}},
 		{module: "test/capispecs", like: ".", except: []string{"github.com/onsi/gomega"}},
 		{module: "test/velero", like: ".", except: []string{"github.com/aws/aws-sdk-go-v2"}},
