@@ -55,6 +55,8 @@ func planRemediation(s *scope, p *plan) (exclusive bool) {
 			switch blocked := p.admit(s, disruption{machineChange: machineChange{delete: machine, remediate: &record}}); {
 			case blocked == nil:
 				p.refused = nil
+				// A remediation requests a new snapshot if it deletes the last one, but does not wait for it.
+				_ = p.keepsSnapshot(s, machine)
 				return true
 			case blocked.Reason == snapshotRequiredReason:
 				p.refused = &blockedRemediation{machine, deferred("Waiting for an etcd snapshot before the Machine is replaced")}

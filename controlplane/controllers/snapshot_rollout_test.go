@@ -49,6 +49,15 @@ func TestDecide_SavesTheRolloutsSnapshotOnAServerThatWaitsForConsent(t *testing.
 	assert.Equal(t, "m1", p.snapshotOn.Name)
 }
 
+func TestDecide_SavesASnapshotIfARemediationDeletesTheLastOne(t *testing.T) {
+	s := testScope(3)
+	s.snapshots = []snapshot.Snapshot{snapshotOn("m0", "on-demand")}
+	kill(s, "m0")
+	p := decide(s)
+	require.NotNil(t, p.remediate, p.waiting)
+	assert.Equal(t, snapshotBeforeDeletion, p.snapshot)
+}
+
 func TestDecide_KeepsTheLastSnapshot(t *testing.T) {
 	also := func(one snapshot.Snapshot) func(*scope) {
 		return func(s *scope) { s.snapshots = append(s.snapshots, one) }
