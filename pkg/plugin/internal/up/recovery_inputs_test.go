@@ -26,6 +26,7 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 	"github.com/capk3s/capk3s/test/snapshotfile"
 	"github.com/capk3s/capk3s/test/taskhost"
+	"github.com/capk3s/capk3s/test/tier"
 )
 
 // attempt returns the output of a recovery until its first server is bootstrapped.
@@ -55,6 +56,7 @@ func (s *site) verifyToken(secret *corev1.Secret) {
 }
 
 func TestUp_SelectsTheBackupThatHasTheSnapshotsToken(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 1)
 	s.up("-f ./lab.yaml --servers pi1")
@@ -86,6 +88,7 @@ func TestUp_SelectsTheBackupThatHasTheSnapshotsToken(t *testing.T) {
 }
 
 func TestUp_NeverRestoresASnapshotWithAnOlderK3s(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	const previous, patched = "v1.35.9+k3s1", "v1.36.6+k3s1"
 	s := newSite(t, 1)
@@ -106,6 +109,7 @@ func TestUp_NeverRestoresASnapshotWithAnOlderK3s(t *testing.T) {
 }
 
 func TestUp_RestoresNoServerThatIsOlderThanAKeptWorker(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	const previous = "v1.35.9+k3s1"
 	s := newSite(t, 2)
@@ -136,6 +140,7 @@ func TestUp_RestoresNoServerThatIsOlderThanAKeptWorker(t *testing.T) {
 }
 
 func TestUp_GivesTheServersTheSnapshotsSecretsEncryption(t *testing.T) {
+	tier.Extended(t)
 	t.Parallel()
 	for _, inBackup := range []bool{false, true} {
 		s := newSite(t, 1)
