@@ -37,6 +37,8 @@ func TestGroupList_RecognizesTheServersOfADeletedControlPlane(t *testing.T) {
 			s := testScope(1)
 			s.Machines["m0"].Labels = tc.labels
 			s.ControlPlane.DeletionTimestamp = new(metav1.NewTime(testTime))
+			// The referenced control plane would also count the servers of its predecessors.
+			s.Cluster.Spec.ControlPlaneRef.Name = "successor"
 			metav1.SetMetaDataLabel(&s.Machines["m0"].ObjectMeta, clusterv1.ClusterNameLabel, s.Cluster.Name)
 			metav1.SetMetaDataLabel(&s.Machines["m0"].ObjectMeta, clusterv1.MachineControlPlaneLabel, "")
 			scheme := runtime.NewScheme()
