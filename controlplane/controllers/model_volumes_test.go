@@ -209,7 +209,7 @@ func (a modelVolumesAPI) List(_ context.Context, list client.ObjectList, _ ...cl
 	return nil
 }
 
-func (a modelVolumesAPI) Patch(_ context.Context, object client.Object, patch client.Patch, _ ...client.PatchOption) error {
+func (a modelVolumesAPI) Patch(_ context.Context, object client.Object, _ client.Patch, _ ...client.PatchOption) error {
 	m, s, changed := a.m, a.m.server(object.GetName()), object.(*clusterv1.Machine)
 	released := !s.isActive() && !metav1.HasAnnotation(changed.ObjectMeta, controlplanev1.DiskHookAnnotation)
 	if released && localvolume.NeedsConsent(changed) {

@@ -29,7 +29,7 @@ func planRestore(s *scope, p *plan) (exclusive bool) {
 	step := restore.Decide(in)
 	for machine, hold := range in.Checks.VolumeHolds {
 		if slices.Contains(step.Waits, hold) {
-			p.awaitConsent(machine, hold)
+			_ = p.awaitConsent(machine, hold)
 		}
 	}
 	p.record = step.Record
