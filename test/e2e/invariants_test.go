@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/localvolume"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	infrav1 "github.com/capk3s/capk3s/test/sandbox/api/v1beta1"
 )
@@ -40,9 +41,15 @@ func (c *cluster) checkMembers(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	retired := sets.New[string]()
+	for _, machine := range c.machines() {
+		if localvolume.IsRetired(&machine) {
+			retired.Insert(machine.Status.NodeRef.Name)
+		}
+	}
 	var has, wants []string
 	for i := range nodes {
-		if k3s.IsControlPlaneNode(&nodes[i]) {
+		if k3s.IsControlPlaneNode(&nodes[i]) && !retired.Has(nodes[i].Name) {
 			wants = append(wants, k3s.EtcdMemberName(&nodes[i]))
 		}
 	}

@@ -74,7 +74,7 @@ func (s *dockerSuite) testLocalVolumes(t *testing.T) {
 		assert.Equal(c.t, data, c.databaseData(holder))
 
 		c.runOn(holder, "systemctl start --no-block k3s; until test -e /var/lib/rancher/k3s/server/db/etcd/tombstone; do sleep 1; done")
-		c.awaitJournal(holder, "Control process exited")
+		c.runOn(holder, "until journalctl --unit=k3s | grep -q 'Control process exited'; do sleep 1; done")
 		require.NoError(c.t, c.checkMembers(c.t.Context()), "the server has not rejoined")
 
 		c.consent(holder)
