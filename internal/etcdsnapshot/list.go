@@ -1,6 +1,7 @@
 package etcdsnapshot
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -37,7 +38,8 @@ type Object struct {
 	// Node is the server that saved the snapshot, and ClusterUID the UID of Namespace kube-system in it.
 	Node, ClusterUID, TokenHash string
 
-	key string
+	key      string
+	uploaded time.Time
 }
 
 // Objects yields the files that are directly in the given folders of one bucket, newest first. Each costs a request, so stop early.
@@ -132,14 +134,17 @@ func list(ctx context.Context, client *minio.Client, folders []k3s.SnapshotBucke
 				return nil, err
 			}
 			if name := strings.TrimPrefix(info.Key, prefix); info.Size > 0 && !strings.Contains(name, "/") {
-				objects = append(objects, Object{Name: name, Location: folder.Location(name), Created: createdAt(name, info.LastModified), Size: info.Size, key: info.Key})
+				objects = append(objects, Object{
+					Name: name, Location: folder.Location(name), Created: createdAt(name, info.LastModified), Size: info.Size, key: info.Key, uploaded: info.LastModified,
+				})
 			}
 			if len(objects) > maxObjects {
 				return nil, errTooMany
 			}
 		}
 	}
-	slices.SortStableFunc(objects, func(a, b Object) int { return b.Created.Compare(a.Created) })
+	// Two names can have the same second. A server finishes each upload before it saves the next snapshot.
+	slices.SortStableFunc(objects, func(a, b Object) int { return cmp.Or(b.Created.Compare(a.Created), b.uploaded.Compare(a.uploaded)) })
 	return objects, nil
 }
 

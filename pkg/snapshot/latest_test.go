@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -26,6 +27,8 @@ func TestSearch_FindsTheNewestSnapshotOfTheClustersData(t *testing.T) {
 		return fakebucket.Object{Key: key, ClusterUID: uid, TokenHash: hash}
 	}
 	own := object("own/b-200", "real", "ours")
+	later := object("own/on-demand-200", "real", "ours")
+	later.UploadDelay = 300 * time.Millisecond
 	for name, tc := range map[string]struct {
 		uid     types.UID
 		objects objects
@@ -33,6 +36,7 @@ func TestSearch_FindsTheNewestSnapshotOfTheClustersData(t *testing.T) {
 		err     error
 	}{
 		"by the time in its name":         {"real", objects{object("own/z-100", "real", "ours"), own, object("own/a-300.zip", "real", "ours")}, "own/a-300.zip", nil},
+		"by its upload within one second": {"real", objects{own, later}, "own/on-demand-200", nil},
 		"not of the emptied cluster":      {"real", objects{own, object("own/c-300", "emptied", "ours")}, "own/b-200", nil},
 		"at the top level":                {"real", objects{own, object("c-300", "real", "ours"), object("d-400", "different", "theirs")}, "c-300", nil},
 		"not in a different folder":       {"real", objects{own, object("own2/c-300", "real", "ours"), object("own/sub/c-300", "real", "ours")}, "own/b-200", nil},

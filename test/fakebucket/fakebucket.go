@@ -21,6 +21,9 @@ type Object struct {
 	Key        string
 	ClusterUID string `xml:"-"`
 	TokenHash  string `xml:"-"`
+
+	// UploadDelay is the time between the bucket's first upload and this one.
+	UploadDelay time.Duration `xml:"-"`
 }
 
 type entry struct {
@@ -52,7 +55,7 @@ func Start(t *testing.T, objects ...Object) k3s.SnapshotBucket {
 				switch parent := (folder{prefix + first + delimiter}); {
 				case !found:
 				case delimiter == "" || !nested:
-					result.Contents = append(result.Contents, entry{object, 1, uploaded})
+					result.Contents = append(result.Contents, entry{object, 1, uploaded.Add(object.UploadDelay)})
 				case !slices.Contains(result.CommonPrefixes, parent):
 					result.CommonPrefixes = append(result.CommonPrefixes, parent)
 				}
@@ -61,7 +64,7 @@ func Start(t *testing.T, objects ...Object) k3s.SnapshotBucket {
 		case i < 0:
 			w.WriteHeader(http.StatusNotFound)
 		default:
-			w.Header().Set("Last-Modified", uploaded.Format(http.TimeFormat))
+			w.Header().Set("Last-Modified", uploaded.Add(objects[i].UploadDelay).Format(http.TimeFormat))
 			w.Header().Set("X-Amz-Meta-K3s-Cluster-Id", objects[i].ClusterUID)
 			w.Header().Set("X-Amz-Meta-K3s-Token-Hash", objects[i].TokenHash)
 		}
