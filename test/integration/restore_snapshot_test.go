@@ -31,7 +31,7 @@ func TestRestoreSnapshot_SurvivesAFaultAtEveryWrite(t *testing.T) {
 		o.remember()
 		lost := o.machineNames()
 
-		o.servers.lose()
+		o.loseServers()
 		beginFaults()
 		o.requestRestore(false)
 		o.await("the restore", o.step, o.restored)
@@ -132,6 +132,8 @@ func survivesTheLossOfTheManagementCluster(s *fixture) {
 	wait := s.startClusterctl("restore", "--selector", "site=burned", "--all-namespaces", "--from", "/srv/snapshot", "--yes")
 	for _, c := range clusters {
 		c.skipRestoreGracePeriod()
+		// The servers may have got volumes after the backup.
+		c.consentToUnknownVolumes(lost[c])
 	}
 	wait()
 	for _, c := range clusters {

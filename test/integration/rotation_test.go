@@ -50,7 +50,7 @@ func TestRotateCAs_GivesThemAgainAfterARestore(t *testing.T) {
 	o.requireRotated(before)
 
 	lost := o.machineNames()
-	o.servers.lose()
+	o.loseServers()
 	o.schedule.begin(1, apart)
 	o.requestRestore(false)
 	o.await("the restore", o.step, o.restored)

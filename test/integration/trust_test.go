@@ -68,7 +68,7 @@ func TestRotateCAs_SeparatesASharedRootAndAgainAfterARestore(t *testing.T) {
 
 	o.remember()
 	lost := o.machineNames()
-	o.servers.lose()
+	o.loseServers()
 	o.schedule.begin(1, apart)
 	o.requestRestore(false)
 	o.await("the restore", o.step, o.restored)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -56,9 +57,8 @@ func TestLocalVolumes_DeletedMachinesKeepTheirDisksUntilConsent(t *testing.T) {
 	}
 	assert.Len(t, list(s, s.infraMachines()).Items, 3)
 
-	consent := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:"true"}}}`, controlplanev1.DeleteLocalVolumesAnnotation)
 	for i := range deleted {
-		require.NoError(t, s.env.Client.Patch(background, &deleted[i], client.RawPatch(types.MergePatchType, consent)))
+		s.consent(deleted[i].Name)
 	}
 	s.awaitSettled(1, 0)
 }
@@ -78,4 +78,37 @@ func (s *fixture) bindVolume(machine *clusterv1.Machine) {
 	}}
 	// The workload clusters keep their objects in the first management cluster.
 	require.NoError(s, env.Client.Create(background, volume))
+}
+
+// loseServers destroys all servers, and waits until the operator has confirmed that it knew their volumes at that time. A process that
+// starts before that cannot trust the records.
+func (o *operator) loseServers() {
+	o.Helper()
+	o.servers.lose()
+	o.await("the confirmation of the records", func() {
+		o.step()
+		o.clock.skip(5 * time.Second)
+	}, func() error {
+		for _, machine := range list(o.fixture, &clusterv1.MachineList{}).Items {
+			if conditions.IsTrue(&machine, controlplanev1.MachineLocalVolumesRecordedCondition) {
+				return nil
+			}
+		}
+		return errors.New("no Machine has the condition")
+	})
+}
+
+// consentToUnknownVolumes waits until a restore asks for consent, and gives it for the named Machines.
+func (s *fixture) consentToUnknownVolumes(machines []string) {
+	s.Helper()
+	s.awaitReason(controlplanev1.WaitingForConsentCondition, controlplanev1.LocalVolumesUnknownReason)
+	for _, name := range machines {
+		s.consent(name)
+	}
+}
+
+func (s *fixture) consent(machine string) {
+	s.Helper()
+	patch := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:"true"}}}`, controlplanev1.DeleteLocalVolumesAnnotation)
+	require.NoError(s, s.env.Client.Patch(background, &clusterv1.Machine{ObjectMeta: s.metaOf(machine)}, client.RawPatch(types.MergePatchType, patch)))
 }
