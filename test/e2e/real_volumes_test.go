@@ -73,7 +73,10 @@ func (s *dockerSuite) testLocalVolumes(t *testing.T) {
 		c.setNodeTimeout(300)
 		assert.Equal(c.t, data, c.databaseData(holder))
 
-		c.runOn(holder, "systemctl start --no-block k3s; until test -e /var/lib/rancher/k3s/server/db/etcd/tombstone; do sleep 1; done")
+		// K3s rejoins only after it has written this file. If it learns of its removal while it starts, it can hang without doing so.
+		c.runOn(holder, `until test -e /var/lib/rancher/k3s/server/db/etcd/tombstone; do
+  systemctl kill --kill-who=main -s KILL k3s || true; systemctl start --no-block k3s; sleep 15
+done`)
 		c.runOn(holder, "until journalctl --unit=k3s | grep -q 'Control process exited'; do sleep 1; done")
 		require.NoError(c.t, c.checkMembers(c.t.Context()), "the server has not rejoined")
 
