@@ -140,13 +140,6 @@ func (h *hostedCluster) scaleServers(servers int) {
 	}
 }
 
-func (h *hostedCluster) kubectl(args ...string) string {
-	h.t.Helper()
-	out, err := h.at.Kubectl(context.Background(), append([]string{"--namespace=" + h.namespace}, args...)...)
-	require.NoError(h.t, err)
-	return out
-}
-
 func (h *hostedCluster) serverPods() []corev1.Pod {
 	h.t.Helper()
 	pods := &corev1.PodList{}

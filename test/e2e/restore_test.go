@@ -99,6 +99,9 @@ func (c *cluster) loseTheManagementCluster(t *testing.T) {
 	require.NoError(t, os.WriteFile(passphrase, []byte("correct horse"), 0o600))
 	newest, followed := "", 0
 	for line := range strings.Lines(strings.Split(section, "\n## ")[0]) {
+		if command, is := strings.CutPrefix(strings.TrimSpace(line), "kubectl "); is {
+			c.kubectl(strings.Fields(strings.ReplaceAll(command, "my-cluster", c.name))...)
+		}
 		command, is := strings.CutPrefix(strings.TrimSpace(line), "clusterctl k3s ")
 		if !is {
 			continue
@@ -193,4 +196,12 @@ func (c *cluster) clusterctl(args ...string) string {
 	c.t.Logf("clusterctl k3s %v:\n%s", args, out)
 	require.Zero(c.t, code)
 	return out.String()
+}
+
+// kubectl runs a command in the cluster's namespace of the management cluster.
+func (c *cluster) kubectl(args ...string) string {
+	c.t.Helper()
+	out, err := c.at.Kubectl(context.Background(), append([]string{"--namespace=" + c.namespace}, args...)...)
+	require.NoError(c.t, err)
+	return out
 }
