@@ -1,4 +1,4 @@
-// Package etcdsnapshot verifies, reads, lists and downloads the etcd snapshots of K3s, without a running server.
+// Package etcdsnapshot verifies and reads the etcd snapshots of K3s, without a running server.
 package etcdsnapshot
 
 import (

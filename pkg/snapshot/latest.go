@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/etcdsnapshot"
+	"github.com/capk3s/capk3s/internal/snapshotbucket"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/token"
@@ -100,7 +100,7 @@ func (q Search) unrecordedFolders(ctx context.Context) (folders []k3s.SnapshotBu
 		return nil, nil
 	}
 	bucket := q.Folders[0]
-	paths, err := etcdsnapshot.Folders(ctx, bucket, q.lostFolder, q.RefuseLocal)
+	paths, err := snapshotbucket.Folders(ctx, bucket, q.lostFolder, q.RefuseLocal)
 	if err != nil {
 		return nil, fmt.Errorf("listing bucket %s: %w", bucket.Bucket, err)
 	}
@@ -114,7 +114,7 @@ func (q Search) unrecordedFolders(ctx context.Context) (folders []k3s.SnapshotBu
 
 func (q Search) newestIn(ctx context.Context, folders []k3s.SnapshotBucket) (newest *Snapshot, _ error) {
 	newestUID := ""
-	for object, err := range etcdsnapshot.Objects(ctx, folders, q.RefuseLocal) {
+	for object, err := range snapshotbucket.Objects(ctx, folders, q.RefuseLocal) {
 		if err != nil {
 			return nil, fmt.Errorf("listing bucket %s: %w", q.Folders[0].Bucket, err)
 		}
@@ -138,7 +138,7 @@ func (q Search) newestIn(ctx context.Context, folders []k3s.SnapshotBucket) (new
 
 // owns does not compare the token if the UIDs match. A restore must then ask for a token that is newer than the backup of the keys,
 // instead of selecting an older snapshot.
-func (q Search) owns(object etcdsnapshot.Object) bool {
+func (q Search) owns(object snapshotbucket.Object) bool {
 	switch {
 	case object.TokenHash == "":
 		return false // K3s did not upload it.

@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/capk3s/capk3s/internal/etcdsnapshot"
+	"github.com/capk3s/capk3s/internal/snapshotbucket"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/snapshot"
 	"github.com/capk3s/capk3s/test/environment"
@@ -86,7 +86,7 @@ func (c *cluster) awaitUploads(what string, done func(names []string) bool) (nam
 		folders, err := snapshot.Folders(ctx, c.at.Client, controlPlane)
 		require.NoError(c.t, err)
 		names = nil
-		for object, err := range etcdsnapshot.Objects(ctx, folders[:1], false) {
+		for object, err := range snapshotbucket.Objects(ctx, folders[:1], false) {
 			if err != nil {
 				return err
 			}

@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/capk3s/capk3s/internal/etcdsnapshot"
+	"github.com/capk3s/capk3s/internal/snapshotbucket"
 	"github.com/capk3s/capk3s/internal/spec/encryption"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -166,14 +167,14 @@ func (r *run) openSnapshot(ctx context.Context, b *blueprint) error {
 	var bucket k3s.SnapshotBucket
 	file, err := r.temporaryFile(func(to io.Writer) (err error) {
 		for _, bucket = range folders {
-			if err = etcdsnapshot.Download(ctx, bucket, name, to); !errors.Is(err, etcdsnapshot.ErrNotInBucket) {
+			if err = snapshotbucket.Download(ctx, bucket, name, to); !errors.Is(err, etcdsnapshot.ErrNotInBucket) {
 				break
 			}
 		}
 		return err
 	})
 	switch {
-	case errors.Is(err, etcdsnapshot.ErrNotInBucket):
+	case errors.Is(err, snapshotbucket.ErrNotInBucket):
 		return fmt.Errorf("there is no file %s, and no snapshot %s. If its upload has failed, copy the file from the server's disk", name, folders[0].Location(name))
 	case err != nil:
 		r.progress.warn("the snapshot cannot be checked in advance, because this computer cannot download it: %v", err)

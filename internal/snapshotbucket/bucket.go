@@ -1,4 +1,5 @@
-package etcdsnapshot
+// Package snapshotbucket lists and downloads the etcd snapshots that K3s has uploaded to an S3 bucket.
+package snapshotbucket
 
 import (
 	"context"
