@@ -167,7 +167,7 @@ func (r *run) openSnapshot(ctx context.Context, b *blueprint) error {
 	var bucket k3s.SnapshotBucket
 	file, err := r.temporaryFile(func(to io.Writer) (err error) {
 		for _, bucket = range folders {
-			if err = snapshotbucket.Download(ctx, bucket, name, to); !errors.Is(err, etcdsnapshot.ErrNotInBucket) {
+			if err = snapshotbucket.Download(ctx, bucket, name, to); !errors.Is(err, snapshotbucket.ErrNotInBucket) {
 				break
 			}
 		}
