@@ -31,10 +31,13 @@ func TestDocs_CommandsForTheTokenRun(t *testing.T) {
 	cluster := envtest.Cluster(env.Namespace(t), "my-cluster")
 	env.Create(t, cluster, envtest.ControlPlane(cluster, func(cp *controlplanev1.KThreesControlPlane) { cp.Name = "my-cluster-control-plane" }))
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: cluster.Namespace, Name: "my-cluster-token"}}
+	server := envtest.Machine(cluster, "server")
+	server.Labels = map[string]string{clusterv1.ClusterNameLabel: cluster.Name, clusterv1.MachineControlPlaneLabel: ""}
+	env.Create(t, server)
 	directory := t.TempDir()
 
 	commands := append(append(shellBlocks(t, "../../docs/join-token.md"), shellBlocks(t, "../../docs/backup.md")...), shellBlocks(t, "../../docs/disaster-recovery.md")...)
-	require.Len(t, commands, 8, "a command was added: what does it need here?")
+	require.Len(t, commands, 9, "a command was added: what does it need here?")
 	for i, command := range commands {
 		switch i {
 		case 4, 5: // The Secret was lost.
@@ -51,7 +54,10 @@ func TestDocs_CommandsForTheTokenRun(t *testing.T) {
 		case 1:
 			env.Refresh(t, secret)
 			require.Equal(t, "0123456789abcdef", string(secret.Data["value"]))
-		case 7:
+		case 6:
+			env.Refresh(t, server)
+			require.Equal(t, "true", server.Annotations[controlplanev1.DeleteLocalVolumesAnnotation])
+		case 8:
 			cp := &controlplanev1.KThreesControlPlane{ObjectMeta: metav1.ObjectMeta{Namespace: cluster.Namespace, Name: "my-cluster-control-plane"}}
 			env.Refresh(t, cp)
 			require.Equal(t, "true", cp.Annotations[controlplanev1.AllowInitAnnotation])
