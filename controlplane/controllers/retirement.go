@@ -71,9 +71,10 @@ func planRetirement(s *scope, p *plan) {
 	// A restore releases servers without removing their members.
 	mayRecall := membersKnown && s.requestedRestore() == nil && !s.record.Restores()
 	for _, machine := range s.Machines.Filter(localvolume.IsHeld, collections.Not(etcd.HasHook)).SortedByCreationTimestamp() {
-		drained := etcd.WaitsForHook(machine)
+		drainedOnDatastore := view.External && etcd.WaitsForHook(machine)
+		leftEtcd := membersKnown && view.PresumedMemberOf(machine) == nil
 		switch {
-		case view.External && drained, membersKnown && view.PresumedMemberOf(machine) == nil:
+		case drainedOnDatastore, leftEtcd:
 			p.retire = append(p.retire, machine)
 		case mayRecall:
 			p.recall = append(p.recall, machine)

@@ -43,7 +43,8 @@ func planReplicas(s *scope, p *plan) {
 }
 
 func (s *scope) nextToDelete() *clusterv1.Machine {
-	return s.NextToDelete(s.etcd(), s.withoutSnapshotHolder(s.toReplace()).Difference(s.passedOver()), s.isKept)
+	replaceableNow := s.withoutSnapshotHolder(s.toReplace()).Difference(s.passedOver())
+	return s.NextToDelete(s.etcd(), replaceableNow, s.isKept)
 }
 
 func planScaleDown(s *scope, p *plan, machine *clusterv1.Machine, outdated collections.Machines) {
