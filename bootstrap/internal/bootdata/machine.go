@@ -153,6 +153,9 @@ type Machine struct {
 	// Ignition.
 	DockerProvider bool
 
+	// VSphere is true if the machine receives its bootstrap data through vSphere's guestinfo.
+	VSphere bool
+
 	// ExistingHost is nil unless the bootstrap data runs over SSH, on a host that outlives its Machine.
 	ExistingHost *Claim
 }
@@ -262,6 +265,9 @@ func (m Machine) generatedFiles() ([]File, error) {
 	}
 	files = append(files, m.shellFiles()...)
 	files = append(files, m.commandFiles(Dir+"/preK3sCommands", m.PreCommands)...)
+	if m.VSphere {
+		files = append(files, m.guestInfoFiles()...)
+	}
 	files = append(files, m.snapshotDirFiles()...)
 	files = append(files, m.uninstallFiles()...)
 	files = append(files, m.commandFiles(Dir+"/postK3sCommands", m.PostCommands)...)
