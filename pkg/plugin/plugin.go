@@ -130,7 +130,8 @@ func addGlobalFlags(c *cli.Env, root *cobra.Command) {
 	flags.StringVar(&c.Access.Kubeconfig, "kubeconfig", "", "Path to the kubeconfig of the management cluster. Defaults to the kubeconfig that kubectl uses.")
 	flags.StringVar(&c.Access.Context, "kubeconfig-context", "", "The kubeconfig context to use. Defaults to the current context. Alias: --context.")
 	flags.StringVar(&c.Access.Context, "context", "", "Alias of --kubeconfig-context.")
-	flags.StringVarP(&c.Access.Namespace, "namespace", "n", "", "The namespace of the Cluster. Defaults to the namespace of the kubeconfig context.")
+	flags.StringVarP(&c.Access.Namespace, "namespace", "n", "",
+		"The namespace of the Cluster. Defaults to the namespace of the kubeconfig context. A cluster from up is also found in "+target.OwnNamespace+".")
 	flags.StringVarP(&c.Output, "output", "o", "", "Set to json to print the result as JSON instead of text.")
 	// Define --help explicitly. Cobra adds it only after selecting the command, and until then parses the next argument as its value.
 	flags.BoolP("help", "h", false, "Show help for a command.")

@@ -24,6 +24,9 @@ func (c *Env) Completer(candidates func(ctx context.Context, m *target.Managemen
 	return func(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
 		c.Access.Timeout = completionTimeout
 		m, err := c.Access.Connect()
+		if err == nil {
+			err = m.PreferOwnNamespace(cmd.Context())
+		}
 		var all []string
 		if err == nil {
 			all, err = candidates(cmd.Context(), m, args, typed)

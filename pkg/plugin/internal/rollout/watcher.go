@@ -96,6 +96,7 @@ func (w *rolloutWatcher) read(ctx context.Context, r target.Reference) (*rollout
 	if err != nil {
 		return nil, err
 	}
+	progress.Namespace = state.object.GetNamespace()
 	if !state.object.GetDeletionTimestamp().IsZero() {
 		return nil, fmt.Errorf("%s %s/%s %w", progress.Kind, progress.Namespace, progress.Name, errBeingDeleted)
 	}

@@ -28,10 +28,14 @@ type workerGroup struct {
 
 func findWorkerGroup(ctx context.Context, m *target.Management, name string) (*workerGroup, error) {
 	g := &workerGroup{client: m, cluster: &clusterv1.Cluster{}, deployment: &clusterv1.MachineDeployment{}}
-	if err := m.Read(ctx, target.KindMachineDeployment.Name, client.ObjectKey{Namespace: m.Namespace, Name: name}, g.deployment); err != nil {
+	namespace, err := m.NamespaceOf(ctx, target.Reference{Kind: target.KindMachineDeployment, Name: name})
+	if err != nil {
+		return nil, err
+	}
+	if err := m.Read(ctx, target.KindMachineDeployment.Name, client.ObjectKey{Namespace: namespace, Name: name}, g.deployment); err != nil {
 		return nil, m.ExplainMissingAPI(err)
 	}
-	return g, m.Read(ctx, target.KindCluster.Name, client.ObjectKey{Namespace: m.Namespace, Name: g.deployment.Spec.ClusterName}, g.cluster)
+	return g, m.Read(ctx, target.KindCluster.Name, client.ObjectKey{Namespace: namespace, Name: g.deployment.Spec.ClusterName}, g.cluster)
 }
 
 // Reference implements [rollable].

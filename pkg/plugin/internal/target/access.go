@@ -61,6 +61,9 @@ type Management struct {
 	client.Client
 	Host, Namespace string
 
+	// hasImplicitNamespace is true if Namespace is "default", and no flag has selected it. See [OwnNamespace].
+	hasImplicitNamespace bool
+
 	// clock follows the API server's time.
 	clock *serverClock
 
@@ -110,6 +113,7 @@ func (a Access) Connect() (*Management, error) {
 		return nil, fmt.Errorf("creating a client for the management cluster %s: %w", restConfig.Host, err)
 	}
 	m := &Management{Client: c, Host: restConfig.Host, Namespace: namespace, clock: clock, rollout: a.Rollout}
+	m.hasImplicitNamespace = a.Namespace == "" && namespace == metav1.NamespaceDefault
 	if a.Kubeconfig != "" {
 		m.flags = append(m.flags, "--kubeconfig", a.Kubeconfig)
 	}
@@ -135,10 +139,14 @@ func (a Access) Find(ctx context.Context, args ...string) (*Scope, error) {
 // Find reads a Cluster and its control plane. The reference may name either of the two.
 func (m *Management) Find(ctx context.Context, r Reference) (*Scope, error) {
 	s := &Scope{Client: m, Cluster: &clusterv1.Cluster{}}
-	if r.Kind == KindCluster {
-		return s, m.ExplainMissingAPI(s.ByCluster(ctx, client.ObjectKey{Namespace: m.Namespace, Name: r.Name}))
+	namespace, err := m.NamespaceOf(ctx, r)
+	if err != nil {
+		return s, err
 	}
-	return s, m.ExplainMissingAPI(s.byControlPlane(ctx, m.Namespace, r))
+	if r.Kind == KindCluster {
+		return s, m.ExplainMissingAPI(s.ByCluster(ctx, client.ObjectKey{Namespace: namespace, Name: r.Name}))
+	}
+	return s, m.ExplainMissingAPI(s.byControlPlane(ctx, namespace, r))
 }
 
 // ExplainMissingAPI adds the remedy to an error about a kind that is not installed. It returns other errors unchanged.

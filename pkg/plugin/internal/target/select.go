@@ -25,6 +25,10 @@ func (a Access) FindClusters(ctx context.Context, selector labels.Selector, allN
 	}
 	if allNamespaces {
 		m.Namespace = ""
+		m.hasImplicitNamespace = false
+	}
+	if err := m.PreferOwnNamespace(ctx); err != nil {
+		return nil, nil, err
 	}
 	clusters, err := m.ListClusters(ctx, selector)
 	return m, clusters, err
@@ -99,6 +103,9 @@ func (a Access) selectByLabels(ctx context.Context, args []string, selector stri
 	}
 	m, err := a.Connect()
 	if err != nil {
+		return nil, nil, err
+	}
+	if err := m.PreferOwnNamespace(ctx); err != nil {
 		return nil, nil, err
 	}
 	var references []Reference

@@ -17,12 +17,18 @@ func SSHKeySecretName(cluster string) string { return existinghosts.KeySecretNam
 // ManagesItself reports whether the workload cluster is the management cluster. It returns false if it cannot tell, for example if the
 // user may not read Namespaces, so use it only for advice.
 func (s *Scope) ManagesItself(ctx context.Context) bool {
-	record, err := s.ControlPlane.Record()
-	if err != nil || record == nil || record.ClusterUID == "" {
-		return false
+	managesItself, _ := s.isManagementCluster(ctx)
+	return managesItself
+}
+
+func (s *Scope) isManagementCluster(ctx context.Context) (bool, error) {
+	record, _ := s.ControlPlane.Record() // An invalid record is nil.
+	if record == nil || record.ClusterUID == "" {
+		return false, nil
 	}
 	system := &corev1.Namespace{}
-	return s.Client.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, system) == nil && system.UID == record.ClusterUID
+	err := s.Client.Read(ctx, "Namespace", client.ObjectKey{Name: metav1.NamespaceSystem}, system)
+	return err == nil && system.UID == record.ClusterUID, err
 }
 
 // BackupCommand returns the command that creates a new backup of the cluster, for the end of a message, and the result of

@@ -193,7 +193,7 @@ func findNamedClusters(ctx context.Context, a target.Access, args []string) (*ta
 		if err != nil {
 			return nil, nil, err
 		}
-		if !slices.ContainsFunc(clusters, func(cluster clusterv1.Cluster) bool { return cluster.Name == s.Cluster.Name }) {
+		if !slices.ContainsFunc(clusters, func(cluster clusterv1.Cluster) bool { return cluster.UID == s.Cluster.UID }) {
 			clusters = append(clusters, *s.Cluster)
 		}
 	}
