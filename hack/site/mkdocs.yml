@@ -48,6 +48,7 @@ nav:
   - If up does not finish: up-troubleshooting.md
   - A cluster that manages itself: self-management.md
   - Providers of a cluster from up: self-managed-providers.md
+  - Namespace of a cluster from up: up-namespace.md
   - cert-manager: cert-manager.md
   - Hosts over SSH: ssh.md
   - Sites behind NAT: nat.md

@@ -41,6 +41,7 @@ func (s *dockerSuite) testFirstCluster(t *testing.T) {
 	c.awaitSpec(want)
 	assert.Equal(t, "5\n", c.run("ls lab-*.age | wc -l"), "the first keys, and a backup with its snapshot after the creation and after the upgrade")
 	hosts := []string{"host-1", "host-2", "host-3"}
+	c.scenario(t, "the cluster's own namespace", c.requireOwnNamespace)
 	c.scenario(t, "no snapshot contains a key", func() { assert.Empty(c.t, c.keysIn(c.snapshotOf("host-1"))) })
 	c.testRestart(t, want)
 	c.testTokenRotation(t)

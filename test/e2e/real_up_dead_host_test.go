@@ -66,7 +66,7 @@ func (s *dockerSuite) testUpWithDeadHost(t *testing.T) {
 		c.run("clusterctl k3s up lab --servers pi2")
 		server := c.servers()[0]
 		c.awaitReplaceable(&server, existinghosts.SpareHostReason)
-		c.run("kubectl delete machine --wait=false " + server.Name)
+		c.runAsUser("kubectl delete machine --wait=false " + server.Name)
 		c.eventually("the deletion of the only server", func(ctx context.Context) error {
 			if err := c.at.Client.Get(ctx, client.ObjectKeyFromObject(&server), &server); err != nil {
 				return client.IgnoreNotFound(err)
@@ -120,7 +120,7 @@ func (s *dockerSuite) testUpWithDeadHost(t *testing.T) {
 		c.follow("clusterctl k3s token verify lab")
 	})
 	c.stage(t, "deleting all servers keeps the providers running", func() {
-		output := c.run("! kubectl delete machines --selector=cluster.x-k8s.io/control-plane --wait=false")
+		output := c.runAsUser("! kubectl delete machines --selector=cluster.x-k8s.io/control-plane --wait=false")
 		assert.Equal(c.t, 2, strings.Count(output, "is being deleted"), output)
 		c.awaitReconnected()
 	})
@@ -190,7 +190,8 @@ func (c *runbookCluster) logTime(start time.Time, format string, args ...any) {
 func (c *runbookCluster) awaitTrueConditions(machine *clusterv1.Machine) {
 	c.t.Helper()
 	c.eventually("true conditions", func(context.Context) error {
-		statuses := c.run(fmt.Sprintf(`kubectl get machine %s --request-timeout=3s --output=jsonpath='{range .status.conditions[*]}{.type}={.status} {end}' || true`, machine.Name))
+		statuses := c.run(fmt.Sprintf(`kubectl get machine %s --namespace %s --request-timeout=3s --output=jsonpath='{range .status.conditions[*]}{.type}={.status} {end}' || true`,
+			machine.Name, c.namespace))
 		for _, condition := range []string{clusterv1.MachineNodeReadyCondition, controlplanev1.MachineEtcdMemberHealthyCondition} {
 			if !strings.Contains(statuses, " "+condition+"=") || strings.Contains(statuses, " "+condition+"=True") {
 				return fmt.Errorf("the Machine has: %s", statuses)
@@ -233,7 +234,7 @@ kubectl rollout status deployment coredns --namespace=kube-system --timeout=5m; 
 	}
 	assert.NotContains(c.t, c.run("clusterctl k3s status lab || true"), mayBeOutdated)
 
-	c.run("kubectl annotate machine " + machine.Name + " " + controlplanev1.DeleteLocalVolumesAnnotation + "=true; kubectl delete machine --wait=false " + machine.Name)
+	c.runAsUser("kubectl annotate machine " + machine.Name + " " + controlplanev1.DeleteLocalVolumesAnnotation + "=true; kubectl delete machine --wait=false " + machine.Name)
 	start = time.Now()
 	c.reconnect()
 	c.awaitSpec(c.want)
@@ -274,7 +275,7 @@ kubectl wait --for=delete namespace capi-system cert-manager --timeout=5m`)
 
 func (c *upCluster) awaitReplaceable(server *clusterv1.Machine, reason string) {
 	c.t.Helper()
-	c.run(fmt.Sprintf(`kubectl wait kthreessshmachine %s --timeout=5m --for=jsonpath='{.status.conditions[?(@.type=="Replaceable")].reason}'=%s`,
+	c.runAsUser(fmt.Sprintf(`kubectl wait kthreessshmachine %s --timeout=5m --for=jsonpath='{.status.conditions[?(@.type=="Replaceable")].reason}'=%s`,
 		server.Spec.InfrastructureRef.Name, reason))
 }
 
@@ -282,14 +283,14 @@ func (c *upCluster) awaitReplaceable(server *clusterv1.Machine, reason string) {
 func (c *runbookCluster) keepOnlyServer() {
 	server := c.servers()[0]
 	c.awaitReplaceable(&server, existinghosts.NoSpareHostReason)
-	assert.Contains(c.t, c.run("! kubectl delete machine --dry-run=server "+server.Name), "First add a host")
+	assert.Contains(c.t, c.runAsUser("! kubectl delete machine --dry-run=server "+server.Name), "First add a host")
 
 	container := c.containerOf(&server)
 	runs := c.k3sRunsOn(container)
-	c.run("MACHINE=" + server.Name + `
+	c.run("MACHINE=" + server.Name + " NAMESPACE=" + c.namespace + `
 kubectl delete validatingadmissionpolicybinding k3s-self-management-replacement
-until kubectl delete machine $MACHINE --wait=false; do sleep 1; done
-until [ "$(kubectl get machines --selector=cluster.x-k8s.io/control-plane --output=name | wc -l)" = 2 ]; do sleep 1; done
+until kubectl delete machine $MACHINE --namespace $NAMESPACE --wait=false; do sleep 1; done
+until [ "$(kubectl get machines --namespace $NAMESPACE --selector=cluster.x-k8s.io/control-plane --output=name | wc -l)" = 2 ]; do sleep 1; done
 ` + readSection(c.t, "self-managed-providers.md", "Undo the deletion of the only server").sh[0])
 	c.awaitReconnected()
 	assert.Equal(c.t, server.Spec.ProviderID, c.servers()[0].Spec.ProviderID)

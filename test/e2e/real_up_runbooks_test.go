@@ -142,7 +142,8 @@ func containerNamed(host string) string { return "host-" + strings.TrimPrefix(ho
 func (c *runbookCluster) follow(commands string, replacements ...string) string {
 	c.t.Helper()
 	commands = withPassphrase(strings.NewReplacer(append(replacements, "my-cluster", c.name)...).Replace(commands))
-	output := c.user.Run(c.t.(*testing.T), fmt.Sprintf("export KUBECONFIG=$PWD/lab.kubeconfig; timeout %.0f sh -ec %s", patience.Seconds(), hostscript.Words(commands)))
+	output := c.user.Run(c.t.(*testing.T), fmt.Sprintf("export KUBECONFIG=$PWD/lab.kubeconfig NAMESPACE=%s; timeout %.0f sh -ec %s",
+		c.namespace, patience.Seconds(), hostscript.Words(commands)))
 	c.t.Logf("%s\n%s", commands, output)
 	return output
 }
@@ -196,7 +197,7 @@ func (c *runbookCluster) newestSnapshot() string {
 
 func (c *runbookCluster) saveClusterKey(file string) {
 	c.t.Helper()
-	c.run(fmt.Sprintf(`umask 077; kubectl get secret lab-ssh-key --template='{{index .data %q | base64decode}}' >%s`, infrav1.PrivateKeyKey, file))
+	c.run(fmt.Sprintf(`umask 077; kubectl get secret lab-ssh-key --namespace %s --template='{{index .data %q | base64decode}}' >%s`, c.namespace, infrav1.PrivateKeyKey, file))
 }
 
 // assertLogin checks with OpenSSH whether hosts accept the key in a file.
@@ -311,7 +312,7 @@ func (c *runbookCluster) replaceClientCA(server string) {
 // replaceSSHKey begins with a host whose Secret has the user's own key, as after an earlier version of the manual.
 func (c *runbookCluster) replaceSSHKey() {
 	hosts := []string{"pi1", "pi2", "pi3"}
-	c.follow("clusterctl k3s hosts generate --pool lab-servers --ssh-key .ssh/id_ed25519 pi3 | kubectl apply -f -")
+	c.follow("clusterctl k3s hosts generate --namespace $NAMESPACE --pool lab-servers --ssh-key .ssh/id_ed25519 pi3 | kubectl apply -f -")
 	require.NotEmpty(c.t, c.secretsWithUserKey())
 	c.assertLogin("first-key", true, hosts...)
 

@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"runtime"
@@ -109,6 +110,8 @@ func (c *upCluster) attach() {
 	require.NoError(c.t, err)
 	c.at = at
 	c.user.At = at
+	// A cluster of an earlier release is in "default". An unfinished one has no Cluster yet.
+	c.namespace = cmp.Or(c.run("kubectl get clusters --all-namespaces --output=jsonpath={.items[*].metadata.namespace} 2>/dev/null || true"), upNamespace)
 	c.workload = nil
 	_, err = c.connect(c.t.Context())
 	require.NoError(c.t, err)
@@ -179,7 +182,7 @@ func (c *upCluster) requireRecovered(want clusterSpec, token []byte) {
 	c.awaitSpec(want)
 	assert.Equal(c.t, []string{"kept"}, c.marks())
 	assert.Equal(c.t, token, c.tokenSecret().Data["value"])
-	assert.NotContains(c.t, c.run("kubectl get nodes --output=jsonpath={..taints}; kubectl get clusters,mutatingwebhookconfigurations,validatingwebhookconfigurations --output=yaml"), "k3s-recovering")
+	assert.NotContains(c.t, c.runAsUser("kubectl get nodes --output=jsonpath={..taints}; kubectl get clusters,mutatingwebhookconfigurations,validatingwebhookconfigurations --output=yaml"), "k3s-recovering")
 }
 
 // testUpOnOneHost interrupts a creation and a recovery at each step.
@@ -200,11 +203,12 @@ until kubectl --kubeconfig lab.kubeconfig get namespace capi-k3s-bootstrap-syste
 		c.awaitSpec(want)
 		assert.Equal(c.t, c.controlPlane().UID, metav1.GetControllerOf(c.tokenSecret()).UID)
 	})
+	c.scenario(t, "the cluster's own namespace", c.requireOwnNamespace)
 	c.scenario(t, "the guards", func() {
-		assert.Contains(c.t, c.run("! kubectl delete cluster lab"), "manages itself")
-		assert.Contains(c.t, c.run("! kubectl delete kthreescontrolplanes --all"), "manages itself")
+		assert.Contains(c.t, c.run("! kubectl delete cluster lab --namespace "+upNamespace), "manages itself")
+		assert.Contains(c.t, c.run("! kubectl delete kthreescontrolplanes --all --namespace "+upNamespace), "manages itself")
 		c.awaitReplaceable(&c.servers()[0], existinghosts.EndpointAddressReason)
-		assert.Contains(c.t, c.run("! kubectl delete machines --all"), "is the control plane endpoint")
+		assert.Contains(c.t, c.run("! kubectl delete machines --all --namespace "+upNamespace), "is the control plane endpoint")
 		assert.Contains(c.t, c.run("! kubectl delete namespace capi-system"), "manages itself")
 		assert.Contains(c.t, c.run("! "+up+" --snapshot lab-*.snapshot.age --erase-hosts"), "a server responds")
 	})

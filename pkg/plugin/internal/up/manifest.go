@@ -23,6 +23,7 @@ import (
 	"github.com/capk3s/capk3s/internal/input/manifest"
 	"github.com/capk3s/capk3s/internal/spec/crdschema"
 	"github.com/capk3s/capk3s/internal/spec/encryption"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/validate"
 )
 
@@ -117,12 +118,13 @@ func (r *run) encryptSecrets(b *blueprint) error {
 	return nil
 }
 
-// normalize gives all objects one namespace, and moves stringData to data, as the API server would.
+// normalize gives all objects one namespace: the given one, or else the manifest's, or else [target.OwnNamespace]. It also moves
+// stringData to data, as the API server would.
 func normalize(o objects, namespace string) error {
 	for i := range o {
 		namespace = cmp.Or(namespace, o[i].GetNamespace())
 	}
-	namespace = cmp.Or(namespace, metav1.NamespaceDefault)
+	namespace = cmp.Or(namespace, target.OwnNamespace)
 	for i := range o {
 		object := &o[i]
 		group := object.GroupVersionKind().Group

@@ -138,6 +138,7 @@ func (r *run) namesHosts() bool { return len(r.servers)+len(r.workers) > 0 }
 // use makes the command work with a manifest or a backup. It returns an error if the command line contradicts that backup.
 func (r *run) use(b *blueprint) (err error) {
 	r.blueprint = b
+	r.warnOfNamespace()
 	if err := r.checkKubeconfigFile(cmp.Or(r.removed, b)); err != nil || r.mode == creation {
 		return err
 	}

@@ -46,6 +46,7 @@ func (r *result) Text(to io.Writer) error {
 		return w.Flush()
 	}
 	fmt.Fprintf(w, "Keep %s private: it grants full access.\n", r.Kubeconfig)
+	fmt.Fprintf(w, "The cluster's objects and keys are in the namespace %s. Do not install applications there.\n", r.Namespace)
 	if r.SnapshotsInBucket {
 		fmt.Fprintln(w, "Snapshots are uploaded to the bucket.")
 	} else {

@@ -48,7 +48,8 @@ func (r *run) removeStaleObjects(ctx context.Context) error {
 		}
 		for _, step := range []func() error{
 			func() error { return setBypass(ctx, r.client, true, isProviders) },
-			func() error { return r.deleteClusterObjects(ctx) },
+			func() error { return r.deleteClusterObjects(ctx, r.blueprint.cluster.Namespace) },
+			func() error { return r.deleteMovedCluster(ctx) },
 			func() error { return setBypass(ctx, r.client, false, isProviders) },
 			func() error { return r.deleteStaleNodes(ctx) },
 			func() error { return r.client.Get(ctx, key, node) },
@@ -76,26 +77,25 @@ func (r *run) removeStaleObjects(ctx context.Context) error {
 }
 
 // deleteClusterObjects keeps only the Cluster, because the garbage collector would delete the add-ons that it owns.
-func (r *run) deleteClusterObjects(ctx context.Context) error {
-	b := r.blueprint
-	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: b.cluster.Namespace, Name: r.name}}
+func (r *run) deleteClusterObjects(ctx context.Context, namespace string) error {
+	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: r.name}}
 	err := mergePatch(ctx, r.client, cluster, `{"metadata":{"annotations":{%q:""}},"spec":{"paused":true}}`, recoveringAnnotation)
 	if ignoreAbsent(err) != nil {
 		return err
 	}
-	stale, err := r.listStaleObjects(ctx)
+	stale, err := r.listStaleObjects(ctx, namespace)
 	for i := range stale {
 		err = cmp.Or(err, r.forceDelete(ctx, &stale[i]))
 	}
 	if err == nil && len(stale) > 0 {
 		// Confirm that all of them are gone.
-		return r.deleteClusterObjects(ctx)
+		return r.deleteClusterObjects(ctx, namespace)
 	}
 	return err
 }
 
 // listStaleObjects returns the objects that the backup has too, and the Machines and hosts that it lacks.
-func (r *run) listStaleObjects(ctx context.Context) (stale []metav1.PartialObjectMetadata, _ error) {
+func (r *run) listStaleObjects(ctx context.Context, namespace string) (stale []metav1.PartialObjectMetadata, _ error) {
 	b := r.blueprint
 	replaced := []schema.GroupVersionKind{
 		clusterv1.GroupVersion.WithKind("Machine"), clusterv1.GroupVersion.WithKind("MachineSet"), clusterv1.GroupVersion.WithKind("MachineDeployment"),
@@ -107,14 +107,14 @@ func (r *run) listStaleObjects(ctx context.Context) (stale []metav1.PartialObjec
 			kinds = append(kinds, kind)
 		}
 	}
-	lost, err := r.listLostObjects(ctx)
+	lost, err := r.listLostObjects(ctx, client.InNamespace(namespace))
 	if err != nil {
 		return nil, err
 	}
 	for _, kind := range kinds {
 		list := &metav1.PartialObjectMetadataList{}
 		list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
-		if err := r.client.List(ctx, list, client.InNamespace(b.cluster.Namespace)); ignoreAbsent(err) != nil {
+		if err := r.client.List(ctx, list, client.InNamespace(namespace)); ignoreAbsent(err) != nil {
 			return nil, err
 		}
 		for _, object := range list.Items {
@@ -129,10 +129,9 @@ func (r *run) listStaleObjects(ctx context.Context) (stale []metav1.PartialObjec
 }
 
 // listLostObjects returns KIND/NAME for the hosts in the cluster's pools, and for the Secrets that the providers have written for it.
-func (r *run) listLostObjects(ctx context.Context) (lost []string, _ error) {
+func (r *run) listLostObjects(ctx context.Context, namespace client.InNamespace) (lost []string, _ error) {
 	b := r.blueprint
 	hosts, secrets := &infrav1.KThreesSSHHostList{}, &corev1.SecretList{}
-	namespace := client.InNamespace(b.cluster.Namespace)
 	err := cmp.Or(ignoreAbsent(r.client.List(ctx, hosts, namespace)), r.client.List(ctx, secrets, namespace, client.MatchingLabels{clusterv1.ClusterNameLabel: r.name}))
 	for _, object := range hosts.Items {
 		if object.Spec.Pool == b.serverPool() || object.Spec.Pool == b.workerPool {
