@@ -12,8 +12,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// installProviders installs, repairs or upgrades cert-manager, Cluster API and the K3s providers with clusterctl, and keeps them on the
-// servers.
+// installProviders installs, repairs or upgrades cert-manager, Cluster API and the K3s providers with clusterctl, and keeps them and K3s'
+// add-ons on the servers.
 func (r *run) installProviders(ctx context.Context) error {
 	var found installation
 	var servers serverPool
@@ -54,7 +54,10 @@ func (r *run) installProviders(ctx context.Context) error {
 		return err
 	}
 	r.warnOfCertManager(found)
-	return r.await(ctx, "Protecting the cluster from its own deletion", func() error { return r.applyPolicy(ctx) })
+	if err := r.await(ctx, "Protecting the cluster from its own deletion", func() error { return r.applyPolicy(ctx) }); err != nil {
+		return err
+	}
+	return r.placeAddOns(ctx)
 }
 
 // runInstallation adds what clusterctl's inventory lacks, and then reinstalls what is damaged or outdated. Only "upgrade apply" can do
@@ -211,6 +214,7 @@ func (r *run) warnOfProviders(ctx context.Context, b *blueprint) {
 		r.warnOfCertManager(found)
 	}
 	r.warnOfPlacement(ctx, b, found)
+	r.warnOfAddOns(ctx, b)
 }
 
 func describeComponent(component string) string {

@@ -109,13 +109,17 @@ func taintKeys(spec *bootstrapv1.KThreesConfigSpec) (keys []string) {
 func newPlacement(taintKeys []string, servers int) placement {
 	p := placement{tolerations: []corev1.Toleration{leaveDeadHost}, hasSeveralServers: servers > 1}
 	for _, key := range slices.Compact(slices.Sorted(slices.Values(taintKeys))) {
-		// An empty key would tolerate every taint. Kubernetes' own taints say that a Node cannot run a Pod.
-		isValid := len(validation.IsQualifiedName(key)) == 0
-		if isValid && key != recoveryTaint && !strings.HasPrefix(key, "node.kubernetes.io/") {
+		// An empty key would tolerate every taint.
+		if isValid := len(validation.IsQualifiedName(key)) == 0; isValid && isLastingTaint(key) {
 			p.tolerations = append(p.tolerations, corev1.Toleration{Key: key, Operator: corev1.TolerationOpExists})
 		}
 	}
 	return p
+}
+
+// isLastingTaint returns false for the taints with which Kubernetes or a recovery says that a Node cannot run a Pod now.
+func isLastingTaint(key string) bool {
+	return key != recoveryTaint && !strings.HasPrefix(key, "node.kubernetes.io/")
 }
 
 // applyTo changes a Deployment, and reports whether it lacked a setting. [placement.mutations] does the same in CEL.

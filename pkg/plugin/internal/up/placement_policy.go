@@ -26,7 +26,9 @@ const (
 
 // applyPlacementPolicies does nothing if the API server has no mutating policies.
 func (r *run) applyPlacementPolicies(ctx context.Context, p placement) error {
-	for name, spec := range map[string]admissionv1.MutatingAdmissionPolicySpec{placementPolicy: p.policy(), dnsPolicy: dnsPolicySpec()} {
+	for name, spec := range map[string]admissionv1.MutatingAdmissionPolicySpec{
+		placementPolicy: p.policy(), dnsPolicy: dnsPolicySpec(), addOnPolicy: p.addOnPolicy(), volumeHelperPolicy: volumeHelperPolicySpec(),
+	} {
 		// A fault in a policy must not keep a provider from being installed.
 		spec.FailurePolicy = new(admissionv1.Ignore)
 		spec.ReinvocationPolicy = admissionv1.NeverReinvocationPolicy
@@ -95,24 +97,31 @@ func (p placement) policy() admissionv1.MutatingAdmissionPolicySpec {
 	}
 }
 
-// mutations is [placement.applyTo] in CEL.
-func (p placement) mutations() []admissionv1.Mutation {
-	const pod, path = "object.spec.template.spec", "/spec/template/spec"
+// serverMutations adds serverLabel and tolerations to the PodSpec in a field of the object.
+func serverMutations(field string, tolerations []corev1.Toleration) []admissionv1.Mutation {
+	pod, path := "object."+field, "/"+strings.ReplaceAll(field, ".", "/")
 	mutations := []admissionv1.Mutation{
 		patchIf("!has("+pod+".nodeSelector)", path+"/nodeSelector", fmt.Sprintf(`{%q: "true"}`, serverLabel)),
 		patchIf("true", path+"/nodeSelector/"+strings.ReplaceAll(serverLabel, "/", "~1"), `"true"`),
 	}
-	for _, t := range p.tolerations {
+	for _, t := range tolerations {
 		fields := fmt.Sprintf("key: %q, operator: %q", t.Key, t.Operator)
 		if t.TolerationSeconds != nil {
 			fields += fmt.Sprintf(", effect: %q, tolerationSeconds: %d", t.Effect, *t.TolerationSeconds)
 		}
-		toleration := "Object.spec.template.spec.tolerations{" + fields + "}"
+		toleration := "Object." + field + ".tolerations{" + fields + "}"
 		isCovered := fmt.Sprintf(`%s.tolerations.exists(t, t.?key.orValue("") == %q && t.?effect.orValue("") in ["", %q])`, pod, t.Key, t.Effect)
 		mutations = append(mutations, jsonPatch(fmt.Sprintf(
 			`(has(%[1]s.tolerations) ? [] : [JSONPatch{op: "add", path: "%[2]s/tolerations", value: []}]) + `+
 				`(has(%[1]s.tolerations) && %[3]s ? [] : [JSONPatch{op: "add", path: "%[2]s/tolerations/-", value: %[4]s}])`, pod, path, isCovered, toleration)))
 	}
+	return mutations
+}
+
+// mutations is [placement.applyTo] in CEL.
+func (p placement) mutations() []admissionv1.Mutation {
+	const pod, path = "object.spec.template.spec", "/spec/template/spec"
+	mutations := serverMutations("spec.template.spec", p.tolerations)
 	if !p.hasSeveralServers {
 		return mutations
 	}
