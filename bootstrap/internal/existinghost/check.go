@@ -80,10 +80,27 @@ func Checks(spec *bootstrapv1.KThreesConfigSpec, m bootdata.Machine) string {
 		}
 	}
 	// A worker gets the backend from the servers, so it is unknown here.
-	if m.Role != bootdata.Worker && hasKubelet && cmp.Or(config.Effective("flannel-backend"), "vxlan") == "vxlan" {
-		add("require_free_vxlan_port")
+	if m.Role != bootdata.Worker && hasKubelet {
+		switch config.Effective("flannel-backend") {
+		case "vxlan":
+			add("require_free_vxlan_port")
+		case "wireguard-native":
+			add(append([]string{"require_wireguard"}, wireGuardPorts(config)...)...)
+		}
 	}
 	return settings(m) + checkFunctions + strings.Join(checks, "\n") + "\n"
+}
+
+// wireGuardPorts returns Flannel's port for each family of the Pods' ranges.
+func wireGuardPorts(config k3s.Config) (ports []string) {
+	ranges := config.Effective("cluster-cidr")
+	if strings.Contains(ranges, ".") {
+		ports = append(ports, "51820")
+	}
+	if strings.Contains(ranges, ":") {
+		ports = append(ports, "51821")
+	}
+	return ports
 }
 
 // mayDoWithoutKernelLog reports whether the spec could create /dev/kmsg, or lets the kubelet start without it.

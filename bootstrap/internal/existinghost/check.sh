@@ -43,25 +43,11 @@ require_cgroup_v2() {
 			"or set failCgroupV1 to false in agentConfig.kubeletConfiguration"
 }
 
-# is_listening tcp|udp PORT
-is_listening() {
-	# In these files, a socket that waits for peers has the remote port 0.
-	cat "/proc/net/$1" "/proc/net/${1}6" 2>/dev/null | grep -Eq "^ *[0-9]+: [0-9A-F]+:$(printf %04X "$2") [0-9A-F]+:0000 "
-}
-
 # warn_about_ingress_port PORT
 warn_about_ingress_port() {
 	! is_listening tcp "$1" ||
 		warn "a program listens on port $1/tcp, but Traefik gets its connections unless the servers disable traefik or servicelb." \
 			"Move the program to a different port, or set serverConfig.disableComponents of the control plane"
-}
-
-# require_free_port tcp|udp PORT
-require_free_port() {
-	# A K3s that is about to be replaced has the port itself.
-	[ -z "$(first_service)" ] || return 0
-	! is_listening "$1" "$2" ||
-		fail "port $2/$1 is in use, and K3s needs it. Stop the program that this command names: ss -lnp sport = :$2"
 }
 
 # Flannel reuses the interface of an earlier installation.

@@ -88,6 +88,13 @@ func TestRender_NamesWhyAHostIsUnfitUnlessTheSpecAllowsIt(t *testing.T) {
 			m.PreCommands = append(m.PreCommands, "mkdir -p /var/disk/k3s/agent/containerd; mount -t tmpfs volume /var/disk/k3s/agent/containerd")
 		}},
 		"a missing module": {withoutModule("vxlan"), "lacks the modules vxlan,", setting("flannel-backend", "host-gw")},
+		"a kernel without WireGuard": {
+			func(h host, m *bootdata.Machine) {
+				h.Tool("unshare", "echo 'Error: Unknown device type.'")
+				m.Config["flannel-backend"] = "wireguard-native"
+			},
+			"lacks the module wireguard", setting("flannel-backend", "vxlan"),
+		},
 		"a missing module of a container": {
 			withoutModule("xt_conntrack"), "lacks the modules xt_conntrack,", func(h host, _ *bootdata.Machine) { h.Tool("systemd-detect-virt", "exit 0") },
 		},

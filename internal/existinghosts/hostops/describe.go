@@ -19,6 +19,9 @@ type Description struct {
 
 	HasSystemd, HasImage bool
 
+	// Addresses has the host's current IP addresses, unchecked.
+	Addresses []string
+
 	// HasPrevious is true while a recovery has files of a previous server on the host. PreviousClaim is empty until they are complete,
 	// and IsSetAside is true once its data is moved too.
 	HasPrevious, IsSetAside bool
@@ -42,6 +45,7 @@ func (s Shell) Describe(ctx context.Context, recoveryDropIn string) (Description
 		Version:       reported.Last("version"),
 		HasSystemd:    reported.Has("systemd"),
 		HasImage:      reported.Has("image"),
+		Addresses:     reported["address"],
 		HasPrevious:   reported.Has("previous"),
 		IsSetAside:    reported.Has("moved"),
 		PreviousClaim: reported.Last("previous"),

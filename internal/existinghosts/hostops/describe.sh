@@ -4,6 +4,7 @@
 describe() {
 	read_settings
 	report architecture "$(uname -m)"
+	own_addresses | report_each address
 	for file in "$data/agent/server-ca.crt" "$data/server/tls/server-ca.crt" "$own/previous/ca.crt"; do
 		[ ! -e "$file" ] || report ca "$(base64 <"$file" | tr -d '\n')"
 	done

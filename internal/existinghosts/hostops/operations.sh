@@ -67,9 +67,8 @@ claim() {
 	(shift 2 && inspect "$@")
 	begin_claim "$2"
 	echo "$1" >"$state/owner"
-	# Later, the host also has the addresses of Pods and of the endpoint. Local bridges have the same address on every host.
-	internal='(docker|virbr|lxcbr|podman|cni|flannel|cilium_|tunl)[^ ]*|br-[0-9a-f]{12}|[^ ]*\.cali(co)?'
-	ip -o address show scope global | grep -Ev "^[0-9]+: ($internal) " | awk '{ sub("/.*", "", $4); print $4 }' >"$state/addresses"
+	# Later, the host also has the address of the endpoint.
+	own_addresses >"$state/addresses"
 	commit_claim
 }
 
@@ -80,7 +79,9 @@ watch_job() {
 
 # start_bootstrap BASE64 starts that job, unless it has succeeded.
 start_bootstrap() {
-	[ -e /etc/cluster-api/k3s/done ] || start_job bootstrap "$1"
+	[ ! -e /etc/cluster-api/k3s/done ] || return 0
+	! has_claim || vxlan_filter enable || fail "the service capk3s-vxlan, which limits VXLAN to the cluster's hosts, did not start"
+	start_job bootstrap "$1"
 }
 
 # start_job NAME BASE64 starts a job, unless it is running or the host has a different claim.

@@ -40,6 +40,7 @@ stop_k3s() {
 # start_k3s CLAIM
 start_k3s() {
 	has_claim "$1" || return 0
+	vxlan_filter enable
 	each_service start_unit start_script
 	sync
 	# A node task that was interrupted would otherwise wait for the next boot.

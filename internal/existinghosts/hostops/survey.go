@@ -132,7 +132,7 @@ func (s Shell) FindDevice(ctx context.Context, address netip.Addr) (bool, error)
 	return reported.Has("found"), err
 }
 
-// PortState is the result of an attempt to open a TCP connection.
+// PortState is the result of an attempt to reach a port.
 type PortState string
 
 // These are the states of a port.
@@ -146,7 +146,16 @@ const (
 
 // ProbePorts connects from the host to the targets, concurrently. The result is empty if the host has no program for that.
 func (s Shell) ProbePorts(ctx context.Context, targets []netip.AddrPort) (map[netip.AddrPort]PortState, error) {
-	command := []string{"probe_ports"}
+	return s.probe(ctx, "tcp", targets)
+}
+
+// ProbeUDPPorts is like [Shell.ProbePorts]. A port counts as dropped if a program listens there, and does not respond.
+func (s Shell) ProbeUDPPorts(ctx context.Context, targets []netip.AddrPort) (map[netip.AddrPort]PortState, error) {
+	return s.probe(ctx, "udp", targets)
+}
+
+func (s Shell) probe(ctx context.Context, protocol string, targets []netip.AddrPort) (map[netip.AddrPort]PortState, error) {
+	command := []string{"probe_ports", protocol}
 	for _, target := range targets {
 		command = append(command, target.Addr().String(), strconv.Itoa(int(target.Port())))
 	}

@@ -74,8 +74,8 @@ look_for_device() {
 	! different_device_has_endpoint || report found
 }
 
-# connect ADDRESS PORT waits long enough for three SYN packets, and for the failure of an ARP request.
-connect() {
+# connect_tcp ADDRESS PORT waits long enough for three SYN packets, and for the failure of an ARP request.
+connect_tcp() {
 	if command -v bash >/dev/null; then
 		# shellcheck disable=SC2016 # bash expands the arguments.
 		timeout 5 bash -c 'exec 3<>"/dev/tcp/$0/$1"' "$1" "$2"
@@ -86,10 +86,16 @@ connect() {
 	fi
 }
 
-# probe_port ADDRESS PORT reports "closed" if the destination has responded, but nothing listens there.
+# connect_udp ADDRESS PORT waits for an ICMP error. It sends five packets, because hosts limit the rate of those errors.
+connect_udp() {
+	# shellcheck disable=SC2016 # bash expands the arguments.
+	bash -c 'exec 3<>"/dev/udp/$0/$1" || exit; for _ in 1 2 3 4 5; do echo >&3 || exit; read -rt 1 <&3; [ $? -gt 128 ] || exit 1; done; exit 124' "$1" "$2"
+}
+
+# probe_port tcp|udp ADDRESS PORT reports "closed" if the destination has responded, but nothing listens there.
 probe_port() {
 	status=0
-	said=$(LC_ALL=C connect "$1" "$2" 2>&1) || status=$?
+	said=$(LC_ALL=C "connect_$1" "$2" "$3" 2>&1) || status=$?
 	case "$status $said" in
 	*"Connection refused"*) result=closed ;;
 	*"No route to host"* | *" is unreachable"* | *"Permission denied"* | *"not permitted"*) result=rejected ;;
@@ -98,14 +104,16 @@ probe_port() {
 	127*) return 0 ;;
 	*) result=open ;;
 	esac
-	report port "$1" "$2" $result
+	report port "$2" "$3" $result
 }
 
-# probe_ports ADDRESS PORT [ADDRESS PORT]...
+# probe_ports tcp|udp ADDRESS PORT [ADDRESS PORT]...
 probe_ports() {
 	export LC_ALL=C
+	protocol=$1
+	shift
 	while [ $# != 0 ]; do
-		probe_port "$1" "$2" &
+		probe_port "$protocol" "$1" "$2" &
 		shift 2
 		[ $(($# % 128)) != 0 ] || wait
 	done

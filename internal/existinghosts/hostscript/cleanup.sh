@@ -135,6 +135,8 @@ done >"$state/uninstall.log" 2>&1 9<&-
 touch "$state/uninstall.log"
 sync
 remove_docker_containers >>"$state/uninstall.log" 2>&1 9<&-
+# This may need the iptables of K3s.
+vxlan_filter disable >>"$state/uninstall.log" 2>&1 || fail "the filter for VXLAN was not removed. See $state/uninstall.log, and run: sh $state/cleanup.sh --force"
 for name in k3s-killall.sh k3s-uninstall.sh k3s-agent-uninstall.sh; do
 	require_detached
 	# K3s' scripts can cut a host off its network while these exist. The CNI's Pod may create them again until it is killed.

@@ -27,10 +27,11 @@ sentinel=/run/cluster-api/bootstrap-success.complete
 units=/etc/systemd/system
 
 # This directory belongs to "clusterctl k3s up". During a recovery, it has the previous server, and the claims of the servers that were
-# to replace it.
+# to replace it. $vxlan exists if the host must admit VXLAN only from the cluster's hosts.
 own=/var/lib/cluster-api-k3s-up
 previous=$own/previous
 attempts=$own/attempts
+vxlan=$own/vxlan
 
 list_directories() {
 	directories="/etc/rancher/k3s /etc/rancher/node /etc/cluster-api/k3s /var/lib/rancher/k3s $data /var/lib/kubelet $units/k3s.service.d $units/k3s-agent.service.d"
@@ -170,6 +171,11 @@ release_virtual_ip() {
 	endpoint_addresses | while read -r interface prefix; do
 		ip address del "$prefix" dev "$interface"
 	done
+}
+
+# vxlan_filter enable|update|disable does nothing unless "up" has given the host that filter.
+vxlan_filter() {
+	[ ! -e "$vxlan/filter.sh" ] || sh "$vxlan/filter.sh" "$1" 9<&-
 }
 
 # kill_restore kills a K3s that is restoring a snapshot. Stopping the service would end only the script that has started it.

@@ -58,6 +58,41 @@ require_clock_before() {
 		fail "the host is refused, because its clock is more than an hour ahead. Synchronize it, for example with: timedatectl set-ntp true"
 }
 
+# is_listening tcp|udp PORT
+is_listening() {
+	# In these files, a socket that waits for peers has the remote port 0.
+	cat "/proc/net/$1" "/proc/net/${1}6" 2>/dev/null | grep -Eq "^ *[0-9]+: [0-9A-F]+:$(printf %04X "$2") [0-9A-F]+:0000 "
+}
+
+# require_free_port tcp|udp PORT
+require_free_port() {
+	# A K3s that is about to be replaced has the port itself.
+	[ -z "$(first_service)" ] || return 0
+	! is_listening "$1" "$2" ||
+		fail "port $2/$1 is in use, and K3s needs it. Stop the program that this command names: ss -lnp sport = :$2"
+}
+
+# require_wireguard PORT... creates an interface in a temporary network namespace. That also tests the kernel of a container's host.
+require_wireguard() {
+	case $(LC_ALL=C unshare -n ip link add probe type wireguard 2>&1) in
+	*"Unknown device type"* | *"not supported"*)
+		fail "the host's kernel lacks the module wireguard, which encrypts the traffic of Pods. Linux has it from version 5.6 on. Reboot if the kernel" \
+			"was upgraded. In a container, load the module on its host"
+		;;
+	esac
+	# Flannel reuses the interfaces of an earlier installation.
+	[ ! -e /sys/class/net/flannel-wg ] && [ ! -e /sys/class/net/flannel-wg-v6 ] || return 0
+	for port; do
+		require_free_port udp "$port"
+	done
+}
+
+# own_addresses omits the addresses of Pods, and those of local bridges, which are the same on every host.
+own_addresses() {
+	internal='(docker|virbr|lxcbr|podman|cni|flannel|cilium_|tunl)[^ ]*|br-[0-9a-f]{12}|[^ ]*\.cali(co)?'
+	ip -o address show scope global | grep -Ev "^[0-9]+: ($internal) " | awk '{ sub("/.*", "", $4); print $4 }'
+}
+
 # interface_of prints the interface of the first route on the standard input.
 interface_of() {
 	sed -n '1s/.* dev \([^ ]*\).*/\1/p'
