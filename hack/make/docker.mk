@@ -10,7 +10,7 @@ K3S_DIR ?=
 K3S_INSTALL_SCRIPT ?= https://get.k3s.io
 DOWNLOADED_K3S := $(CAPK3S_CACHE)/k3s-releases
 QUICK_START_K3S = $(sort $(shell grep -o 'v1\.[0-9.]*+k3s[0-9]*' docs/quick-start.md))
-# GROUP selects groups of test-real, as a regular expression. Empty means all.
+# GROUP selects groups of test-real or test-vm, as a regular expression. Empty means all.
 GROUP ?=
 # ONLINE=1 makes test-docker run test-real.
 ONLINE ?=
@@ -48,8 +48,8 @@ test-real: $(if $(IS_ROOT),real-inputs up-previous-modules) ## Run every feature
 	$(call docker_test,5h,^TestReal$$/^($(or $(GROUP),.*))$$)
 
 # VM_ACCELERATOR=tcg emulates the processor although there is KVM, which gives a slow host.
-test-vm: $(if $(IS_ROOT),real-inputs $(VM_STAMP) vm-deps) ## Run one host's whole life in QEMU with a real K3s, as root (K3S_DIR=, VM_ACCELERATOR=)
-	$(call docker_test,4h,^TestVM$$)
+test-vm: $(if $(IS_ROOT),real-inputs $(VM_STAMP) vm-deps) ## Run one host's whole life in QEMU with a real K3s, as root (K3S_DIR=, GROUP=, VM_ACCELERATOR=)
+	$(call docker_test,4h,^TestVM$$/^($(or $(GROUP),.*))$$)
 
 test-cloud-init: $(if $(IS_ROOT),test-deps $(CLOUD_INIT_STAMP)) ## Boot the bootstrap data with the cloud-init of Debian 13, as root
 	$(if $(IS_ROOT),,$(error $@ needs root, because it builds a root file system. Run: sudo make $@ PATH="$$PATH"))

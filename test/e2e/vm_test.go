@@ -20,15 +20,40 @@ import (
 
 const dataDir = "/var/lib/rancher/k3s"
 
-// TestVM runs the whole life of a cluster on one host with its own kernel.
-//
-// An emulated host is too slow for the providers' probes and leases. "up" then stops after its first server, and the providers of a
-// management cluster run the life of a second cluster on that host.
+// TestVM runs one host with its own kernel. Each subtest is a group that can run alone.
 func TestVM(t *testing.T) {
 	if runtime.GOARCH != "amd64" {
 		t.Skip("the virtual machine needs an amd64 computer")
 	}
 	s := newRealSuite(t)
+	t.Run("wireguard", s.testWireGuardOnVM)
+	t.Run("life", s.testWholeLifeOnVM)
+}
+
+// testWireGuardOnVM stops "up" after its first server, which already runs Flannel.
+func (s *dockerSuite) testWireGuardOnVM(t *testing.T) {
+	c, _ := s.prepareVM(t)
+	c.scenario(t, "a host with a public address", func() {
+		c.givePublicAddress(1)
+		c.writeVMManifest()
+		c.interrupt("clusterctl k3s up lab --servers pi1 -f lab.yaml", "Started the first server")
+		c.runOn("host-1", "until [ -e /run/flannel/subnet.env ]; do sleep 1; done")
+		assert.Contains(c.t, c.runOn("host-1", "ip -details link show flannel-wg"), "wireguard")
+		sockets := c.runOn("host-1", "ss --listening --udp --numeric")
+		assert.Contains(c.t, sockets, ":51820 ")
+		assert.NotContains(c.t, sockets, ":8472 ")
+	})
+	c.scenario(t, "down", func() {
+		c.run("echo y | clusterctl k3s down lab")
+		assert.Empty(c.t, c.runOn("host-1", "ip link show type wireguard"))
+	})
+}
+
+// testWholeLifeOnVM runs the whole life of a cluster.
+//
+// An emulated host is too slow for the providers' probes and leases. "up" then stops after its first server, and the providers of a
+// management cluster run the life of a second cluster on that host.
+func (s *dockerSuite) testWholeLifeOnVM(t *testing.T) {
 	c, files := s.prepareVM(t)
 	const up = "clusterctl k3s up lab --servers pi1 -f lab.yaml"
 	c.scenario(t, "power cuts during the first start of K3s", func() {

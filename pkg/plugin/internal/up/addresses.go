@@ -15,14 +15,7 @@ import (
 
 // chooseAddresses sets each node's address, and the settings of the new hosts.
 func (r *run) chooseAddresses(ctx context.Context, nodes []*node) (verdicts []verdict, _ error) {
-	families := r.blueprint.families()
-	if families == nil {
-		// K3s then derives the ranges from its address.
-		families = []family{ipv4}
-		if first := nodes[0].network; first.Default4 == "" && first.Default6 != "" {
-			families = []family{ipv6}
-		}
-	}
+	families := r.blueprint.familiesOn(nodes[0])
 	owner, anchor, reason := findAnchor(nodes, families[0])
 	choices := make([]choice, len(nodes))
 	err := onEachNode(nodes, func(n *node) error {
@@ -75,6 +68,17 @@ func (b *blueprint) families() (families []family) {
 		}
 	}
 	return slices.Compact(families)
+}
+
+// familiesOn is like families, and never empty. Without a range in the spec, K3s derives one from the address of its first server.
+func (b *blueprint) familiesOn(first *node) []family {
+	if families := b.families(); families != nil {
+		return families
+	}
+	if first.network.Default4 == "" && first.network.Default6 != "" {
+		return []family{ipv6}
+	}
+	return []family{ipv4}
 }
 
 // findAnchor prefers a node that runs K3s, and then a server with settings. Otherwise the first server of a new cluster decides. The

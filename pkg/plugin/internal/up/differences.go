@@ -205,7 +205,8 @@ func (c *manifestComparison) compareVersion(name, field, current, wanted string)
 
 // setByCommands has the fields of a control plane that "up" and the other commands set if the manifest omits them.
 var setByCommands = []string{
-	"spec.kthreesConfigSpec.serverConfig.secretsEncryption", "spec.rollout.after", "spec.rollout.rotateCAsAfter", "spec.rollout.rotateTokensAfter", "spec.restore",
+	"spec.kthreesConfigSpec.serverConfig.secretsEncryption", "spec.kthreesConfigSpec.serverConfig.flannelBackend",
+	"spec.rollout.after", "spec.rollout.rotateCAsAfter", "spec.rollout.rotateTokensAfter", "spec.restore",
 }
 
 // asCreated returns the object that a creation would have stored: with the values that "up" decides, which it takes from the live

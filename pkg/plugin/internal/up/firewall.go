@@ -29,6 +29,11 @@ func (f firewallRules) remedyFor(n *node) string {
 		if other != n && other.address.IsValid() {
 			sources = append(sources, other.address.String())
 		}
+		for _, address := range other.tunnelAddresses {
+			if other != n && address != other.address {
+				sources = append(sources, address.String())
+			}
+		}
 	}
 	forEachSource := "for source in " + output.ShellWords(sources...) + "; do %s; done"
 	// The user has already decided who may reach the API of a running server.

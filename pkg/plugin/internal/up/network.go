@@ -37,6 +37,9 @@ type node struct {
 
 	// advertised is the address at which workers reach a server, if the settings name one. It may be an expression.
 	advertised string
+
+	// external has the external addresses from the settings, and tunnelAddresses those at which Flannel receives the traffic of Pods.
+	external, tunnelAddresses []netip.Addr
 }
 
 // sshAddress is invalid for a name, which only a backup of a different management cluster has.
@@ -48,27 +51,42 @@ func (n *node) sshAddress() netip.AddrPort {
 
 func (n *node) toEndpoint() hostops.Route { return n.network.endpointRoute(familyOf(n.address)) }
 
-// checkSurroundings runs the checks of a new cluster that mostly wait, all at once. It then records the hosts' addresses.
+// checkSurroundings runs the checks of a new cluster that mostly wait, all at once. Only then does it record the hosts' addresses
+// and Flannel's backend, because the checks read the blueprint.
 func (r *run) checkSurroundings(ctx context.Context) error {
-	checks := []func(context.Context) error{r.checkNetwork, r.checkNoServerResponds, r.checkManifests}
+	var backend string
+	checkNetwork := func(ctx context.Context) (err error) {
+		backend, err = r.examineNetwork(ctx)
+		return err
+	}
+	checks := []func(context.Context) error{checkNetwork, r.checkNoServerResponds, r.checkManifests}
 	errs := make([]error, len(checks))
 	var running sync.WaitGroup
 	for i, check := range checks {
 		running.Go(func() { errs[i] = check(ctx) })
 	}
 	running.Wait()
+	if current, _ := r.blueprint.backend(); backend != "" && backend != current {
+		errs = append(errs, r.blueprint.setServerConfig("flannelBackend", backend))
+	}
 	return errors.Join(append(errs, r.assignHosts(r.blueprint))...)
 }
 
-// checkNetwork chooses the addresses of the new hosts, and tries the connections that they need. For a new cluster, it also checks the
-// endpoint.
+// checkNetwork chooses the addresses of the new hosts, and tries the connections that they need.
 func (r *run) checkNetwork(ctx context.Context) error {
+	_, err := r.examineNetwork(ctx)
+	return err
+}
+
+// examineNetwork is [run.checkNetwork]. For a new cluster, it also checks the endpoint, and chooses Flannel's backend. That result is
+// empty if it is unknown.
+func (r *run) examineNetwork(ctx context.Context) (backend string, _ error) {
 	if !slices.ContainsFunc(r.hosts, r.isNew) {
-		return nil
+		return "", nil
 	}
 	nodes, err := r.surveyNodes(ctx)
 	if err != nil {
-		return unchanged(err)
+		return "", unchanged(err)
 	}
 	others := r.surveyOtherServers(ctx)
 	defer func() {
@@ -79,31 +97,39 @@ func (r *run) checkNetwork(ctx context.Context) error {
 	nodes = append(others, nodes...)
 	if r.mode == hostAddition && !slices.ContainsFunc(nodes, func(n *node) bool { return !n.isNew }) {
 		r.progress.warn("the network was not checked, and the new hosts use their default addresses, because no server of %s accepts a login", r.blueprint.file)
-		return nil
+		return "", nil
 	}
 	verdicts, err := r.chooseAddresses(ctx, nodes)
 	if err != nil {
-		return unchanged(err)
+		return "", unchanged(err)
+	}
+	backend = r.chooseBackend(nodes)
+	if backend == wireGuardBackend {
+		found, err := r.examineWireGuard(ctx, nodes)
+		if err != nil {
+			return backend, unchanged(err)
+		}
+		verdicts = append(verdicts, found...)
 	}
 	if r.mode == creation {
 		found, err := r.examineEndpoint(ctx, nodes)
 		if err != nil {
-			return unchanged(err)
+			return backend, unchanged(err)
 		}
 		verdicts = append(verdicts, found...)
 	}
 	// Without the addresses and the endpoint, the probes would only repeat those problems.
 	if !hasRefusal(verdicts) {
-		found, err := r.examinePorts(ctx, nodes)
+		found, err := r.examinePorts(ctx, nodes, backend)
 		if err != nil {
-			return unchanged(err)
+			return backend, unchanged(err)
 		}
 		verdicts = append(verdicts, found...)
 	}
 	if err := r.announce(verdicts); err != nil {
-		return fmt.Errorf("nothing was changed, because the checks of the network and the endpoint have failed:\n%w", err)
+		return backend, fmt.Errorf("nothing was changed, because the checks of the network and the endpoint have failed:\n%w", err)
 	}
-	return nil
+	return backend, nil
 }
 
 // isNew reports whether a host has yet to get K3s. A recovery installs it again on all but the workers that it keeps.
@@ -163,8 +189,9 @@ func (r *run) surveyNode(ctx context.Context, h *host) (*node, error) {
 	listed := named(b.hosts, h.name)
 	external := n.config.Effective("node-external-ip")
 	if listed != nil && len(listed.Spec.NodeExternalIPs) > 0 {
-		external = listed.Spec.NodeExternalIPs[0]
+		external = strings.Join(listed.Spec.NodeExternalIPs, ",")
 	}
+	n.external = parseAddresses(external)
 	n.advertised, _, _ = strings.Cut(cmp.Or(n.config.Effective("advertise-address"), external), ",")
 	isRecorded := r.mode != creation && r.mode != recovery && listed != nil && listed.Spec.Address == h.spec.Address
 	hasOwnSettings := len(h.spec.NodeIPs) > 0 || h.spec.FlannelIface != "" || n.maySetAddress || n.usesVPN

@@ -30,6 +30,9 @@ busybox httpd -p 22
 outside busybox httpd -p 22
 `
 
+// withoutWireGuard is a file that removes the module from a host of [site.useNetwork].
+const withoutWireGuard = "/test/without-wireguard"
+
 // useNetwork replaces the stand-ins for a host's network with a real one. commands may call the functions of [networkFunctions].
 func (s *site) useNetwork(n int, commands string) {
 	h := s.hosts[n-1]
@@ -38,6 +41,8 @@ func (s *site) useNetwork(n int, commands string) {
 	}
 	// Only the probes get their limit. A session must still wait for its job.
 	h.Tool("timeout", `[ $1 -gt 5 ] || exec /usr/bin/timeout "$@"; shift; exec "$@"`)
+	// The result must not depend on this computer's kernel. The message is that of iproute2 6.1.
+	h.Tool("unshare", `case $* in *wireguard) [ ! -e `+withoutWireGuard+` ] || echo 'Error: Unknown device type.' ;; *) exec /usr/bin/unshare "$@" ;; esac`)
 	h.Mounts = append(h.Mounts, "--cap-add", "ALL", "--ro-bind-try", "/etc/alternatives", "/etc/alternatives")
 	h.Write("/test/network.sh", networkFunctions+commands)
 }

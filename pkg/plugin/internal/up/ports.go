@@ -35,11 +35,12 @@ const (
 	maxNamedSources = 4
 )
 
-// probe is one TCP connection that the cluster needs.
+// probe is one connection that the cluster needs.
 type probe struct {
 	// from is nil for this computer, and to is nil for a load balancer.
 	from, to *node
 	target   netip.AddrPort
+	isUDP    bool
 
 	// isVital is false if only a feature needs the connection. mustBeOpen is true if a program already listens.
 	isVital, mustBeOpen bool
@@ -55,7 +56,7 @@ func (p *probe) hasFailed() bool {
 // portPlan has the settings that determine the probes.
 type portPlan struct {
 	apiPort, endpointPort uint16
-	hasEtcd               bool
+	hasEtcd, hasWireGuard bool
 
 	// owner is the host whose own address is the endpoint, or nil. hasLoadBalancer is true if kube-vip does not serve it either.
 	owner           *node
@@ -89,7 +90,9 @@ func (plan portPlan) probes(nodes []*node) (probes []*probe) {
 			}
 			add(other, server, server.apiAddressFor(other), plan.apiPort, true)
 			add(other, server, server.address, kubeletPort, false)
+			probes = append(probes, plan.wireGuardProbes(other, server)...)
 			if !other.server {
+				probes = append(probes, plan.wireGuardProbes(server, other)...)
 				add(server, other, other.address, kubeletPort, false)
 			} else if plan.hasEtcd {
 				add(other, server, server.address, etcdClientPort, true)
@@ -117,6 +120,18 @@ func (plan portPlan) probes(nodes []*node) (probes []*probe) {
 	return probes
 }
 
+// wireGuardProbes skips a host that may run WireGuard, which never responds. The probes are not vital: they depend on ICMP, and WireGuard
+// passes a stateful firewall that they do not, because both ends send from its port.
+func (plan portPlan) wireGuardProbes(from, to *node) (probes []*probe) {
+	if !plan.hasWireGuard || to.report.Claim != "" {
+		return nil
+	}
+	for _, address := range to.tunnelAddresses {
+		probes = append(probes, &probe{from: from, to: to, target: netip.AddrPortFrom(address, wireGuardPorts[familyOf(address)]), isUDP: true})
+	}
+	return probes
+}
+
 // apiAddressFor returns the address at which a node reaches a server's API. It is invalid if that is unknown.
 func (n *node) apiAddressFor(client *node) netip.Addr {
 	if client.server || n.advertised == "" {
@@ -134,7 +149,7 @@ func (n *node) addressForClients() netip.Addr {
 	return n.sshAddress().Addr()
 }
 
-func (r *run) examinePorts(ctx context.Context, nodes []*node) ([]verdict, error) {
+func (r *run) examinePorts(ctx context.Context, nodes []*node, backend string) ([]verdict, error) {
 	b := r.blueprint
 	endpoint := k3s.EndpointOf(b.cluster)
 	apiPort, _ := strconv.ParseUint(b.serverPort(), 10, 16) // The spec is valid.
@@ -144,7 +159,7 @@ func (r *run) examinePorts(ctx context.Context, nodes []*node) ([]verdict, error
 		owner = nil // A load balancer runs on that host.
 	}
 	plan := portPlan{
-		apiPort: uint16(apiPort), endpointPort: uint16(endpoint.Port), hasEtcd: !k3s.UsesDatastore(b.serverSpec()),
+		apiPort: uint16(apiPort), endpointPort: uint16(endpoint.Port), hasEtcd: !k3s.UsesDatastore(b.serverSpec()), hasWireGuard: backend == wireGuardBackend,
 		owner: owner, hasLoadBalancer: virtual == nil && owner == nil, hasProxy: tunnel.ProxyFor(endpoint.String()) != nil,
 	}
 	probes := plan.probes(nodes)
@@ -169,19 +184,28 @@ func (r *run) examinePorts(ctx context.Context, nodes []*node) ([]verdict, error
 
 // runProbes sets the state of the probes that start at the node.
 func (n *node) runProbes(ctx context.Context, probes []*probe) error {
-	own := slices.DeleteFunc(slices.Clone(probes), func(p *probe) bool { return p.from != n })
-	if len(own) == 0 {
-		return nil
+	for _, isUDP := range []bool{false, true} {
+		own := slices.DeleteFunc(slices.Clone(probes), func(p *probe) bool { return p.from != n || p.isUDP != isUDP })
+		if len(own) == 0 {
+			continue
+		}
+		var targets []netip.AddrPort
+		for _, p := range own {
+			targets = append(targets, p.target)
+		}
+		probePorts := n.shell().ProbePorts
+		if isUDP {
+			probePorts = n.shell().ProbeUDPPorts
+		}
+		states, err := probePorts(ctx, targets)
+		if err != nil {
+			return err
+		}
+		for _, p := range own {
+			p.state = states[p.target]
+		}
 	}
-	var targets []netip.AddrPort
-	for _, p := range own {
-		targets = append(targets, p.target)
-	}
-	states, err := n.shell().ProbePorts(ctx, targets)
-	for _, p := range own {
-		p.state = states[p.target]
-	}
-	return err
+	return nil
 }
 
 // probeFromHere returns an error if a host behind a jump host does not forward connections.
@@ -233,11 +257,12 @@ func describeFailures(failed []*probe) string {
 	type failure struct {
 		target netip.AddrPort
 		state  hostops.PortState
+		isUDP  bool
 	}
 	var failures []failure
 	sources := map[failure][]string{}
 	for _, p := range failed {
-		f, source := failure{p.target, p.state}, "this computer"
+		f, source := failure{p.target, p.state, p.isUDP}, "this computer"
 		if p.from != nil {
 			source = p.from.name
 		}
@@ -249,21 +274,26 @@ func describeFailures(failed []*probe) string {
 	symptoms := map[hostops.PortState]string{
 		hostops.PortDropped: "filtered (no response)", hostops.PortRejected: "filtered (rejected, or no route)", hostops.PortClosed: "closed (refused)",
 	}
-	var endings []string
-	ports := map[string][]string{}
+	type group struct{ protocol, ending string }
+	var groups []group
+	ports := map[group][]string{}
 	for _, f := range failures {
 		names := sources[f]
 		if len(names) > maxNamedSources {
 			names = append(names[:maxNamedSources], fmt.Sprint(len(names)-maxNamedSources, " more"))
 		}
-		ending := fmt.Sprintf("of %s is %s for %s", f.target.Addr(), symptoms[f.state], strings.Join(names, ", "))
-		if ports[ending] == nil {
-			endings = append(endings, ending)
+		g := group{"TCP", fmt.Sprintf("of %s is %s for %s", f.target.Addr(), symptoms[f.state], strings.Join(names, ", "))}
+		if f.isUDP {
+			g.protocol = "UDP"
 		}
-		ports[ending] = append(ports[ending], strconv.Itoa(int(f.target.Port())))
+		if ports[g] == nil {
+			groups = append(groups, g)
+		}
+		ports[g] = append(ports[g], strconv.Itoa(int(f.target.Port())))
 	}
-	for i, ending := range endings {
-		endings[i] = "TCP port " + strings.Join(ports[ending], ", ") + " " + ending
+	var texts []string
+	for _, g := range groups {
+		texts = append(texts, g.protocol+" port "+strings.Join(ports[g], ", ")+" "+g.ending)
 	}
-	return strings.Join(endings, "; ")
+	return strings.Join(texts, "; ")
 }
