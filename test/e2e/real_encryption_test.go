@@ -93,43 +93,24 @@ func (c *upCluster) snapshotOf(host string) []byte {
 	return snapshot
 }
 
-// encryptSecrets runs the manual's procedure that enables secrets encryption. hosts are the containers of all servers.
-func (c *upCluster) encryptSecrets(hosts ...string) {
+// encryptSecrets runs the manual's procedure that enables secrets encryption, on the container of the only server.
+func (c *upCluster) encryptSecrets(host string) {
 	c.t.Helper()
 	steps := readSection(c.t, "SECURITY.md", "Encrypt the Secrets of an existing cluster").sh
 	require.Len(c.t, steps, 10)
 	asUser := func(step int) { c.run(strings.ReplaceAll(steps[step-1], "my-cluster", c.name)) }
-	on := func(step int, hosts ...string) {
-		for _, host := range hosts {
-			// kubectl's cache would remain on the host after its cleanup.
-			c.runOn(host, "export KUBECACHEDIR=/dev/shm/kubectl\n"+steps[step-1])
-		}
-	}
-	first, last := hosts[0], hosts[len(hosts)-1]
 	countKeys := strings.TrimSpace(steps[7]) + " || true"
-	assert.Regexp(c.t, "^[1-9]", c.runOn(first, countKeys), "private keys in the database before the procedure")
+	assert.Regexp(c.t, "^[1-9]", c.runOn(host, countKeys), "private keys in the database before the procedure")
 	asUser(1)
-	on(2, first)
-	on(3, hosts...)
-	on(4, first)
-	// The last of several servers has no key yet, so it stores this Secret in clear text.
-	const lateValue = "stored-between-the-restarts"
-	c.runOn(last, "k3s kubectl --cache-dir=/dev/shm/kubectl create secret generic late --from-literal=key="+lateValue)
-	countLateValue := "grep -c " + lateValue + " /var/lib/rancher/k3s/server/db/etcd/member/snap/db || true"
-	on(5, hosts...)
-	if last != first {
-		assert.NotEqual(c.t, "0", c.runOn(last, countLateValue), "the Secret that needs step 6")
+	for _, step := range steps[1:7] {
+		// kubectl's cache would remain on the host after its cleanup.
+		c.runOn(host, "export KUBECACHEDIR=/dev/shm/kubectl\n"+step)
 	}
-	on(6, first)
-	on(7, hosts...)
-	for _, host := range hosts {
-		assert.Equal(c.t, "0", c.runOn(host, countKeys), "private keys in the database of %s", host)
-		assert.Equal(c.t, "0", c.runOn(host, countLateValue), "the late Secret in the database of %s", host)
-	}
-	runs := c.k3sRunsOn(hosts...)
+	assert.Equal(c.t, "0", c.runOn(host, countKeys), "private keys in the database")
+	runs := c.k3sRunsOn(host)
 	asUser(9)
 	asUser(10)
-	assert.Equal(c.t, runs, c.k3sRunsOn(hosts...), "the change of the spec restarts no server")
+	assert.Equal(c.t, runs, c.k3sRunsOn(host), "the change of the spec restarts no server")
 	c.reconnect()
 }
 
@@ -138,8 +119,8 @@ func (s *dockerSuite) testEncryption(t *testing.T) {
 	c, want := s.prepareUp(t, 3), clusterSpec{Servers: 3, Version: s.previous}
 	hosts := []string{"host-1", "host-2", "host-3"}
 	const warning = "SECURITY.md#encrypt-the-secrets-of-an-existing-cluster"
+	const up = "clusterctl k3s up lab --servers pi1,pi2,pi3"
 	c.scenario(t, "snapshots without encryption contain the keys", func() {
-		const up = "clusterctl k3s up lab --servers pi1,pi2,pi3"
 		c.writeManifest(up+" --endpoint 192.0.2.10", ", secretsEncryption: false", "")
 		c.run(up + " -f lab.yaml")
 		c.attach()
@@ -148,11 +129,32 @@ func (s *dockerSuite) testEncryption(t *testing.T) {
 		assert.Contains(c.t, c.run("clusterctl k3s status lab"), warning)
 	})
 	machines := c.machineUIDs()
-	c.scenario(t, "the procedure", func() {
-		c.encryptSecrets(hosts...)
+	c.scenario(t, "up needs a confirmation and an unset field", func() {
+		runs := c.k3sRunsOn(hosts...)
+		assert.Contains(c.t, c.run(up+" --yes"), warning)
+		c.run("kubectl patch kthreescontrolplane lab-control-plane --namespace " + c.namespace +
+			` --type=merge --patch='{"spec":{"kthreesConfigSpec":{"serverConfig":{"secretsEncryption":null}}}}'`)
+		assert.Contains(c.t, c.run(up), "add --yes")
+		assert.Equal(c.t, runs, c.k3sRunsOn(hosts...))
+	})
+	c.scenario(t, "up encrypts the Secrets, and is killed in each step", func() {
+		c.interrupt(up+" --yes", "Pausing the control plane", "step 3 of 10", "Restarting K3s on host pi2", "Creating the key", "step 5 of 10")
+		assert.Contains(c.t, c.run("! clusterctl k3s up lab 2>&1"), "the encryption of the Secrets is unfinished")
+
+		// The last server has no key yet, so it stores this Secret in clear text.
+		const lateValue = "stored-between-the-restarts"
+		c.runOn("host-3", "k3s kubectl --cache-dir=/dev/shm/kubectl create secret generic late --from-literal=key="+lateValue)
+		require.True(c.t, bytes.Contains(c.snapshotOf("host-3"), []byte(lateValue)), "the Secret that needs step 6")
+
+		c.interrupt(up, "Encrypting the remaining Secrets", "from etcd on host pi2", "step 8 of 10", "Setting secretsEncryption")
+		assert.NotContains(c.t, c.run(up), "does not encrypt its Secrets")
+		c.reconnect()
 		c.awaitSpec(want)
 		for _, host := range hosts {
-			assert.Empty(c.t, c.keysIn(c.snapshotOf(host)), host)
+			snapshot := c.snapshotOf(host)
+			assert.Empty(c.t, c.keysIn(snapshot), host)
+			assert.False(c.t, bytes.Contains(snapshot, []byte(lateValue)), "the late Secret in the snapshot of %s", host)
+			assert.Regexp(c.t, "(?s)Status: Enabled.*All hashes match", c.runOn(host, "k3s secrets-encrypt status"), host)
 		}
 		assert.NotContains(c.t, c.run("clusterctl k3s status lab"), warning)
 		controlPlane := c.controlPlane()

@@ -21,6 +21,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/up/encrypt"
 	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
@@ -99,6 +100,10 @@ func (r *run) writeBackup(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if encrypt.IsUnfinished(live.KThrees()) {
+		// A recovery would restore the pause, and a spec that differs from the servers.
+		return fmt.Errorf("no backup was written, because the encryption of the Secrets is unfinished. To finish it, run: %s", r.commandWithHosts(r.blueprint))
+	}
 	file, err := r.nextBackup()
 	if err != nil {
 		return err
@@ -118,7 +123,7 @@ func (r *run) writeBackup(ctx context.Context) error {
 		return errors.Join(err, os.Remove(file))
 	}
 	if spec := written.serverSpec(); !encryption.Enabled(spec) && !k3s.UsesDatastore(spec) {
-		r.progress.warn("the cluster does not encrypt its Secrets. %s To change that, see %s", snapshotsHaveKeys, encryptionProcedure)
+		r.progress.warn("the cluster does not encrypt its Secrets. %s To change that, see %s", snapshotsHaveKeys, encrypt.Manual)
 	}
 	r.written, r.live = written, live
 	return nil

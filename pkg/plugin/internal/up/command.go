@@ -26,21 +26,20 @@ import (
 const defaultVersion = "v1.36.5+k3s1"
 
 const (
-	manual              = "https://github.com/capk3s/capk3s/blob/main/docs/self-management.md"
-	freeHostProcedure   = "https://github.com/capk3s/capk3s/blob/main/docs/ssh.md#free-a-host"
-	addressProcedure    = "https://github.com/capk3s/capk3s/blob/main/docs/existing-host-operations.md#change-the-address-of-a-host"
-	encryptionProcedure = "https://github.com/capk3s/capk3s/blob/main/docs/SECURITY.md#encrypt-the-secrets-of-an-existing-cluster"
+	manual            = "https://github.com/capk3s/capk3s/blob/main/docs/self-management.md"
+	freeHostProcedure = "https://github.com/capk3s/capk3s/blob/main/docs/ssh.md#free-a-host"
+	addressProcedure  = "https://github.com/capk3s/capk3s/blob/main/docs/existing-host-operations.md#change-the-address-of-a-host"
 
 	snapshotsHaveKeys = "Its snapshots on the servers and in a bucket are as secret as its keys, because they contain its token, its CA keys and its SSH key."
 )
 
 // options are the flags of "up".
 type options struct {
-	servers, workers                      []string
-	endpoint, version, manifest, snapshot string
-	knownHosts                            string
-	eraseHosts, cancelRecovery, dryRun    bool
-	timeout                               time.Duration
+	servers, workers                        []string
+	endpoint, version, manifest, snapshot   string
+	knownHosts                              string
+	eraseHosts, cancelRecovery, dryRun, yes bool
+	timeout                                 time.Duration
 
 	// release is the version of the plugin, which is also that of the providers to install.
 	release string
@@ -63,8 +62,9 @@ records in NAME.authorizations until it is revoked.
 
 The command writes NAME.kubeconfig, encrypted backups named NAME-TIME.age, and encrypted etcd snapshots named
 NAME-TIME.snapshot.age into the current directory. It overwrites none of them. If it is interrupted, run it again in that
-directory. On a finished cluster, it adds new hosts, repairs the providers, and never undoes a scale-down. Without hosts, it
-writes a backup and a snapshot, and changes no object.
+directory. On a finished cluster, it adds new hosts, repairs the providers, and never undoes a scale-down. If that cluster
+stores its Secrets in clear text, it offers to encrypt them. Without hosts, it writes a backup and a snapshot, and changes no
+object.
 
 With --snapshot, it recovers a cluster whose servers are lost. Until the restored cluster works, --cancel-recovery returns to
 the previous servers.`,
@@ -85,6 +85,9 @@ the previous servers.`,
 			}
 			defer r.end()
 			r.progress.useClock(c.Now)
+			if cli.IsInteractive(cmd) {
+				r.confirm = func(ctx context.Context) error { return cli.Confirm(ctx, cmd) }
+			}
 			r.startLog(cmd, c.Out)
 			err := r.upWithin(cmd.Context(), c.Out)
 			if err == nil && !r.dryRun {
@@ -105,6 +108,7 @@ the previous servers.`,
 	flags.StringVar(&r.snapshot, "snapshot", "", "Recover the cluster from this local file, or from the snapshot of this name in its bucket.")
 	flags.BoolVar(&r.eraseHosts, "erase-hosts", false, "With --snapshot: erase the previous servers, including their volumes and any data newer than the snapshot.")
 	flags.BoolVar(&r.cancelRecovery, "cancel-recovery", false, "Erase the server of an unfinished recovery, and start the previous servers and workers again.")
+	flags.BoolVarP(&r.yes, "yes", "y", false, "Encrypt the Secrets of a cluster that stores them in clear text, without a prompt. Restarts K3s twice on each server.")
 	flags.StringVar(&r.knownHosts, "known-hosts", "", "The file with the hosts' keys. Defaults to the files that ssh reads.")
 	flags.DurationVar(&r.timeout, "timeout", time.Hour, "How long to wait for the cluster. Zero means no limit.")
 	r.addFlags(cmd)
@@ -188,6 +192,9 @@ func (r *run) resumeAdvice() string {
 	advice := "To resume, run the same command in this directory"
 	if r.mode == recovery || r.mode == resumedRecovery {
 		advice += ". Until the recovery has finished, admission webhooks may be bypassed"
+	}
+	if r.encrypts {
+		advice += ". Do that now: until the encryption has finished, the control plane is paused, and some servers may be unable to read Secrets"
 	}
 	return advice
 }

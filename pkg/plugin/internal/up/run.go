@@ -44,6 +44,12 @@ type run struct {
 	// replacesKey is true while the command gives the hosts a new SSH key of a running cluster.
 	replacesKey bool
 
+	// confirm prompts the user. It is nil without a terminal.
+	confirm func(context.Context) error
+
+	// encrypts is true while the command encrypts the Secrets of a running cluster.
+	encrypts bool
+
 	// written is the last backup that the command has written of the running cluster, and live is its state at that time.
 	written *blueprint
 	live    *liveCluster
