@@ -48,6 +48,7 @@ func TestReal(t *testing.T) {
 	t.Run("site-repair", s.testSiteRepair)
 	t.Run("first-cluster", s.testFirstCluster)
 	t.Run("up-one", s.testUpOnOneHost)
+	t.Run("up-namespace", s.testUpNamespace)
 	t.Run("up-three", s.testUpOnThreeHosts)
 	t.Run("up-runbooks", s.testUpRunbooks)
 	t.Run("up-dead-host", s.testUpWithDeadHost)

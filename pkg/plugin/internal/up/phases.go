@@ -56,7 +56,9 @@ func (r *run) phases() (description string, _ []phase) {
 		install,
 		{"Let Cluster API update the workers in place", changes, r.watched(stall.Cluster, r.registerExtension)},
 		{"Hand the cluster over to its own providers", changes, r.watched(stall.Cluster, r.handOver)},
-		addHosts, replaceKey, awaitCluster, backUp, revokeKeys,
+		addHosts, replaceKey, awaitCluster,
+		{"Keep K3s' add-ons on the servers", changes, r.watched(stall.Cluster, r.placeAddOns)},
+		backUp, revokeKeys,
 	}
 	restore := []phase{
 		prepareHosts, assignHosts,
