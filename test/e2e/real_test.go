@@ -53,6 +53,7 @@ func TestReal(t *testing.T) {
 	t.Run("up-runbooks", s.testUpRunbooks)
 	t.Run("up-dead-host", s.testUpWithDeadHost)
 	t.Run("up-networks", s.testUpBehindJumpHostAndFirewalls)
+	t.Run("up-vxlan", s.testUpLimitsVXLAN)
 	t.Run("up-cni", s.testUpWithOwnCNIAndTaint)
 	t.Run("up-offline", s.testUpOffline)
 	t.Run("up-previous", s.testUpAfterPreviousRelease)

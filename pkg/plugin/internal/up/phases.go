@@ -38,6 +38,7 @@ func (r *run) phases() (description string, _ []phase) {
 		replaceKey     = phase{"Back up a new SSH key of the cluster, if it has one, and revoke the previous key", changes, r.finishKeyReplacement}
 		revokeKeys     = phase{"Revoke previous SSH keys of the cluster, and its key on hosts that have left", changes, r.revokeStaleKeys}
 		prepareHosts   = phase{"Give the hosts the cluster's SSH key and the providers' image", changes, r.watched(stall.Upload, r.prepareHosts)}
+		limitVXLAN     = phase{"Limit VXLAN to the cluster's hosts, if one has a public address", changes, r.limitVXLAN}
 		openCluster    = phase{"Wait for the API", changes, r.openCluster}
 		install        = phase{"Install or upgrade the providers", changes, r.watched(stall.Providers, r.installProviders)}
 		addHosts       = phase{"Add the new hosts", changes, r.watched(stall.Cluster, r.addHosts)}
@@ -50,7 +51,7 @@ func (r *run) phases() (description string, _ []phase) {
 		backUpAtOnce   = phase{backUp.title, changes, r.backUpAtOnce}
 	)
 	create := []phase{
-		prepareHosts, assignHosts,
+		prepareHosts, assignHosts, limitVXLAN,
 		{"Start the first server", changes, r.startFirstServer},
 		openCluster,
 		install,
@@ -61,7 +62,7 @@ func (r *run) phases() (description string, _ []phase) {
 		backUp, revokeKeys,
 	}
 	restore := []phase{
-		prepareHosts, assignHosts,
+		prepareHosts, assignHosts, limitVXLAN,
 		{"Copy the snapshot to the first server", changes, r.watched(stall.Upload, r.copySnapshot)},
 		{"Stop K3s on the previous servers and the workers", changes, r.stopPreviousCluster},
 		{"Set the first server's previous data aside, and erase any earlier attempt", erases, r.clearFirstHost},
@@ -94,14 +95,14 @@ func (r *run) phases() (description string, _ []phase) {
 			reserveHosts,
 			{"Finish an interrupted encryption of the Secrets", changes, r.resumeEncryption},
 			{"Read the cluster's SSH key, or generate one if its Secret was deleted", changes, r.adoptKey},
-			prepareHosts, assignHosts, install, addHosts, replaceKey, awaitCluster,
+			prepareHosts, assignHosts, limitVXLAN, install, addHosts, replaceKey, awaitCluster,
 			{"After a confirmation, encrypt Secrets that are stored in clear text, which restarts K3s on the servers", changes, r.offerEncryption},
 			backUp, revokeKeys,
 		}
 	case backupOnly:
-		return "back up the cluster", []phase{checkAPI, compare, backUpAtOnce, revokeKeys}
+		return "back up the cluster", []phase{checkAPI, compare, backUpAtOnce, limitVXLAN, revokeKeys}
 	case recoveryEnd:
-		return "end the recovery of the cluster", []phase{checkAPI, enableWebhooks, erasePrevious, backUpAtOnce, revokeKeys}
+		return "end the recovery of the cluster", []phase{checkAPI, enableWebhooks, erasePrevious, backUpAtOnce, limitVXLAN, revokeKeys}
 	case recovery:
 		return "recover the cluster", slices.Concat([]phase{
 			{"Read the snapshot, and select its backup", checks, r.selectBackup},
