@@ -142,7 +142,8 @@ func (f *fixture) createCAs() {
 	env.Create(f.t, envtest.Secret(f.cluster, "c-sa", map[string]string{"tls.crt": key.publicPEM, "tls.key": key.keyPEM}))
 }
 
-// machine creates a Machine and its config, which the change may alter first.
+// machine creates a Machine and its config, which the change may alter first. A worker uses the shared token unless the change selects
+// one, because no control plane provider runs here.
 func (f *fixture) machine(name string, order string, change ...func(*clusterv1.Machine, *bootstrapv1.KThreesConfig)) *bootstrapv1.KThreesConfig {
 	f.t.Helper()
 	machine := envtest.Machine(f.cluster, name)
@@ -155,6 +156,9 @@ func (f *fixture) machine(name string, order string, change ...func(*clusterv1.M
 	}
 	for _, apply := range change {
 		apply(machine, config)
+	}
+	if order == "worker" && config.Spec.JoinToken == "" {
+		config.Spec.JoinToken = bootstrapv1.SharedJoinToken
 	}
 	env.Create(f.t, machine)
 	made := envtest.Config(machine)

@@ -28,7 +28,7 @@ func secretKeys(object client.Object) []string {
 		keys = append(keys, credentialsKey(cluster))
 	}
 	for _, ref := range config.OwnerReferences {
-		if ref.Kind == machineKind && config.Spec.JoinToken == bootstrapv1.PerMachineJoinToken {
+		if ref.Kind == machineKind && joinsecret.IsRequestedBy(config) {
 			keys = append(keys, joinsecret.Name(ref.Name))
 		}
 	}

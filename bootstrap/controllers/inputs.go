@@ -17,6 +17,7 @@ import (
 	"github.com/capk3s/capk3s/internal/existinghosts"
 	"github.com/capk3s/capk3s/internal/spec/clusternetwork"
 	"github.com/capk3s/capk3s/internal/spec/speccheck"
+	"github.com/capk3s/capk3s/internal/token/joinsecret"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
@@ -115,6 +116,7 @@ func assemble(s *scope, node *nodeconfig.Node) (bootdata.Machine, error) {
 	if s.joinToken != "" {
 		m.Config["token"] = s.joinToken
 	}
+	m.PerMachineToken = joinsecret.IsRequestedBy(s.config)
 	m.BackdatePasswords = s.tokenWasRotated
 	m.DockerProvider = s.owner.onDocker()
 	m.VSphere = s.owner.infrastructure == "VSphereMachine"

@@ -5,12 +5,14 @@ import (
 	"errors"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
 	"github.com/capk3s/capk3s/bootstrap/internal/nodeconfig"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/existinghosts"
 	"github.com/capk3s/capk3s/internal/token/joinsecret"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
@@ -19,34 +21,59 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// joinTokenIsSupported rejects joinToken PerMachine unless the owner is a worker Machine, and this provider runs the
+// whyNoOwnToken returns why the owner cannot have its own token, or "" if it is a worker Machine and this provider runs the
 // cluster's control plane.
-func joinTokenIsSupported(s *scope) *refusal.Error {
-	var cause string
+func whyNoOwnToken(s *scope) string {
 	switch {
-	case s.config.Spec.JoinToken != bootstrapv1.PerMachineJoinToken:
-		return nil
 	case s.owner.controlPlane:
-		cause = "K3s servers can join only with the server token"
+		return "K3s servers can join only with the server token"
 	case s.owner.kind == machinePoolKind:
-		cause = "all instances of a MachinePool share the same bootstrap data"
+		return "all instances of a MachinePool share the same bootstrap data"
 	case !controlplanev1.IsK3sControlPlane(s.cluster.Spec.ControlPlaneRef):
-		cause = "only a KThreesControlPlane or a KThreesHostedControlPlane creates such tokens, and Cluster " + s.cluster.Name + " has neither"
+		return "only a KThreesControlPlane or a KThreesHostedControlPlane creates such tokens, and Cluster " + s.cluster.Name + " has neither"
 	case len(s.owner.GetName()) > joinsecret.MaxMachineName:
-		cause = "the Machine's name is too long to name the token's Secret after it"
-	default:
+		return "the Machine's name is too long to name the token's Secret after it"
+	}
+	return ""
+}
+
+// joinTokenIsSupported rejects joinToken PerMachine if the owner cannot have its own token.
+func joinTokenIsSupported(s *scope) *refusal.Error {
+	cause := whyNoOwnToken(s)
+	if s.config.Spec.JoinToken != bootstrapv1.PerMachineJoinToken || cause == "" {
 		return nil
 	}
 	return invalid(errors.New("joinToken cannot be PerMachine, because " + cause + ". Remove the field, or set it to Shared"))
 }
 
-// readToken reads the token that the node joins with: the Machine's own token if spec.joinToken is PerMachine, and otherwise the
-// cluster's token. node.Certs must be set, unless a different provider runs the control plane.
+// recordDefaultJoinToken records on the KThreesConfig whether the worker gets its own token by default, so that the control plane
+// provider creates that token. The spec is not changed, because it belongs to the template. Call it only while the bootstrap data
+// is not final.
+func (r *Reconciler) recordDefaultJoinToken(ctx context.Context, s *scope) error {
+	// An existing host gets its bootstrap data over SSH, so it has no user data that others could read.
+	hasUserData := !existinghosts.IsMachineKind(s.owner.infrastructure)
+	wanted := ""
+	if s.config.Spec.JoinToken == "" && hasUserData && whyNoOwnToken(s) == "" {
+		wanted = string(bootstrapv1.PerMachineJoinToken)
+	}
+	if s.config.Annotations[bootstrapv1.DefaultJoinTokenAnnotation] == wanted {
+		return nil
+	}
+	base := s.config.DeepCopy()
+	metav1.SetMetaDataAnnotation(&s.config.ObjectMeta, bootstrapv1.DefaultJoinTokenAnnotation, wanted)
+	if wanted == "" {
+		delete(s.config.Annotations, bootstrapv1.DefaultJoinTokenAnnotation)
+	}
+	return r.patchMetadata(ctx, s.config, base)
+}
+
+// readToken reads the token that the node joins with: the Machine's own token if it has one, and otherwise the cluster's token.
+// node.Certs must be set, unless a different provider runs the control plane.
 func (r *Reconciler) readToken(ctx context.Context, s *scope, node *nodeconfig.Node) (err error) {
 	if s.isForeignWorker() {
 		return r.readForeignToken(ctx, s, node)
 	}
-	if s.config.Spec.JoinToken != bootstrapv1.PerMachineJoinToken {
+	if !joinsecret.IsRequestedBy(s.config) {
 		serverCA, _ := node.Certs.Pair(certs.ServerCA)
 		lookup, reader := token.Lookup, r.inputs(s)
 		if node.Role == bootdata.RestoredServer {
@@ -59,6 +86,8 @@ func (r *Reconciler) readToken(ctx context.Context, s *scope, node *nodeconfig.N
 	if err != nil {
 		return err
 	}
+	// The worker does not need the cluster's token, so it does not wait if that token cannot be read.
+	node.WithheldToken, _ = token.Stored(ctx, r.inputs(s), client.ObjectKeyFromObject(s.cluster))
 	// The node gets the secret part, so that assembling it checks that the spec exposes no token. [assemble] then sets the K3s
 	// token setting to s.joinToken, because a bootstrap token has a different full form.
 	node.Token = &token.Token{Agent: own.Secret}
@@ -66,8 +95,8 @@ func (r *Reconciler) readToken(ctx context.Context, s *scope, node *nodeconfig.N
 	return err
 }
 
-// readMachineToken returns the token in the Machine's join Secret. It does not read the cluster's token, which is unavailable
-// during a rotation.
+// readMachineToken returns the token in the Machine's join Secret. It does not depend on the cluster's token, which is
+// unavailable during a rotation.
 //
 // Like [token.Lookup], it refuses a server CA that the control plane has not verified. A worker trusts any server that has the
 // CA whose hash is in its token.

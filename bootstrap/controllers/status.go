@@ -125,11 +125,16 @@ func (r *Reconciler) annotateExpiry(ctx context.Context, s *scope) error {
 	metav1.SetMetaDataAnnotation(&s.config.ObjectMeta, clusterv1.MachineCertificatesExpiryDateAnnotation,
 		time.Now().Add(k3s.CertificateLifetime).UTC().Format(time.RFC3339))
 	metav1.SetMetaDataAnnotation(&s.config.ObjectMeta, renewal.Annotation, strconv.FormatBool(renewal.EnabledBy(&s.config.Spec)))
-	status := s.config.Status.DeepCopy()
-	if err := r.Client.Patch(ctx, s.config, client.MergeFrom(base)); err != nil {
-		return fmt.Errorf("annotating KThreesConfig %s: %w", s.config.Name, err)
+	return r.patchMetadata(ctx, s.config, base)
+}
+
+// patchMetadata writes the changes to a KThreesConfig's metadata, and keeps the status that has not been written yet.
+func (r *Reconciler) patchMetadata(ctx context.Context, config, base *bootstrapv1.KThreesConfig) error {
+	status := config.Status.DeepCopy()
+	if err := r.Client.Patch(ctx, config, client.MergeFrom(base)); err != nil {
+		return fmt.Errorf("annotating KThreesConfig %s: %w", config.Name, err)
 	}
-	s.config.Status = *status
+	config.Status = *status
 	return nil
 }
 

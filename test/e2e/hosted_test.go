@@ -35,7 +35,6 @@ func TestHosted_KeepsItsKeysAndDataThroughDayTwo(t *testing.T) {
 	assert.NotContains(t, h.kubectl("get", "pods", "--output=jsonpath={..volumes}"), "seed", "the CAs are no longer mounted")
 
 	// A worker with its own token joins. Cluster API deletes the Node of a removed worker, although no server has a Node.
-	h.patch(get(h.cluster, &bootstrapv1.KThreesConfigTemplate{}), `{"spec":{"template":{"spec":{"joinToken":"PerMachine"}}}}`)
 	h.patch(&h.machines()[0], `{"metadata":{"annotations":{"`+clusterv1.DeleteMachineAnnotation+`":""}}}`)
 	h.scaleWorkers(2)
 	h.awaitSettled(1, 2)

@@ -25,7 +25,9 @@ import (
 // which the token was changed.
 func TestJoin_FailsWithAWrongTokenOrCAHash(t *testing.T) {
 	parallel(t, 1)
-	c := newCluster(t, "join", 1, 1)
+	c := newCluster(t, "join", 1, 0)
+	c.useSharedToken()
+	c.scale(1, 1)
 	c.awaitSettled(1, 1)
 	data := c.workerData()
 

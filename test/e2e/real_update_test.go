@@ -22,7 +22,7 @@ var inPlace = edit{"KThreesControlPlane", `{rollout: {strategy: {type: InPlace}}
 func (s *dockerSuite) testOneServerInPlace(t *testing.T) {
 	c, want := s.prepare(t, "in-place"), clusterSpec{Servers: 1, Workers: 1, Version: s.previous}
 	withWorkerUpdates(c.cluster)
-	c.applyTemplate("docker", want, inPlace, edit{"KThreesConfigTemplate", `{template: {spec: {joinToken: PerMachine}}}`})
+	c.applyTemplate("docker", want, inPlace)
 	c.awaitSpec(want)
 	c.withoutSpareWorker()
 	c.awaitMovable()

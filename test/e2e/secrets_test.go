@@ -133,8 +133,8 @@ func (c *cluster) awaitOwned(before keepsakes) {
 	})
 }
 
-// checkControllers looks for the controller of each Secret, which can't have two: the control plane or a config that
-// exists.
+// checkControllers looks for the controller of each Secret, which can't have two: the control plane, or a Machine or a
+// config that exists.
 func (c *cluster) checkControllers(ctx context.Context) error {
 	owners := map[types.UID]bool{c.controlPlane().UID: true}
 	configs := &bootstrapv1.KThreesConfigList{}
@@ -143,6 +143,9 @@ func (c *cluster) checkControllers(ctx context.Context) error {
 	}
 	for i := range configs.Items {
 		owners[configs.Items[i].UID] = true
+	}
+	for _, machine := range c.machines() {
+		owners[machine.UID] = true
 	}
 	secrets := &corev1.SecretList{}
 	if err := c.at.Client.List(ctx, secrets, client.InNamespace(c.namespace)); err != nil {

@@ -7,7 +7,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"slices"
 	"strings"
@@ -30,19 +29,16 @@ import (
 )
 
 const (
-	agentLogPath           = "/var/log/k3s-agent.log"
-	kubeletCertificatePath = "/var/lib/rancher/k3s/agent/client-kubelet.crt"
-	unlockScriptPath       = "/etc/cluster-api/k3s/unlock.sh"
+	agentLogPath = "/var/log/k3s-agent.log"
 
 	// fallbackFailed ends the error of an agent that has a certificate but no Node.
 	fallbackFailed = "with Body length 0"
 )
 
-// TestWorkerToken_IsUselessAfterTheJoinUntilReopened follows one worker with joinToken PerMachine.
+// TestWorkerToken_IsUselessAfterTheJoinUntilReopened follows one worker with default settings.
 func TestWorkerToken_IsUselessAfterTheJoinUntilReopened(t *testing.T) {
 	parallel(t, 1)
 	c := newCluster(t, "worker-token", 1, 0)
-	c.patch(get(c, &bootstrapv1.KThreesConfigTemplate{}), `{"spec":{"template":{"spec":{"joinToken":"PerMachine"}}}}`)
 	c.awaitSettled(1, 0)
 
 	// The worker joins although it loses power between receiving its certificate and registering its Node.
@@ -57,13 +53,6 @@ func TestWorkerToken_IsUselessAfterTheJoinUntilReopened(t *testing.T) {
 	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: host.Name()}}
 	c.awaitJoinToken(worker, bootstrapv1.JoinTokenRevokedReason)
 	c.awaitBootstrapTokenRejected(worker)
-	c.eventually("the resumed bootstrap to remove the script that deletes the certificate", func(context.Context) error {
-		_, err := os.Stat(host.Path(unlockScriptPath))
-		if errors.Is(err, fs.ErrNotExist) {
-			return nil
-		}
-		return errors.Join(errors.New("the script is not known to be removed"), err)
-	})
 
 	// A different machine cannot join with the worker's user data. It keeps retrying, so stop it before the token is reopened.
 	copied := c.boot("worker-token-copy", c.workerData())
@@ -77,7 +66,7 @@ func TestWorkerToken_IsUselessAfterTheJoinUntilReopened(t *testing.T) {
 	require.NoError(t, host.Start(t.Context()))
 	c.awaitHeartbeatAfter(host, stopped)
 
-	// Without its Node, the worker is locked out until the token is reopened and the certificate is removed.
+	// Without its Node, the worker is locked out until the token is reopened. It then removes its certificate.
 	require.NoError(t, host.Kill(t.Context()))
 	stopped = time.Now()
 	require.NoError(t, c.workload.Client.Delete(t.Context(), node))
@@ -87,11 +76,16 @@ func TestWorkerToken_IsUselessAfterTheJoinUntilReopened(t *testing.T) {
 	c.awaitAgentLog(host, fallbackFailed)
 	c.patch(worker, fmt.Sprintf(`{"metadata":{"annotations":{%q:%q}}}`, bootstrapv1.ReopenJoinTokenAnnotation, time.Now().Format(time.RFC3339)))
 	c.awaitJoinToken(worker, bootstrapv1.JoinTokenValidReason)
-	require.NoError(t, os.Remove(host.Path(kubeletCertificatePath)))
 	c.awaitHeartbeatAfter(host, stopped)
 	c.awaitSettled(1, 1)
 	c.patch(worker, fmt.Sprintf(`{"metadata":{"annotations":{%q:null}}}`, bootstrapv1.ReopenJoinTokenAnnotation))
 	c.awaitJoinToken(worker, bootstrapv1.JoinTokenRevokedReason)
+}
+
+// useSharedToken gives new workers the cluster's agent token, so that their user data also joins other machines.
+func (c *cluster) useSharedToken() {
+	c.t.Helper()
+	c.patch(get(c, &bootstrapv1.KThreesConfigTemplate{}), `{"spec":{"template":{"spec":{"joinToken":"Shared"}}}}`)
 }
 
 // blockRegistration makes the workload cluster reject new Nodes until the returned object is deleted.

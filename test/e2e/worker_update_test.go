@@ -45,7 +45,6 @@ func testOwnWorkerUpdate(t *testing.T, at *environment.Management) {
 	c.publish(broken, release.ExitsAtStart)
 	c.publish(aboveServers, release.Good)
 	c.patch(c.controlPlane(), `{"spec":{"rollout":{"strategy":{"type":"InPlace","inPlace":{"timeoutSeconds":60}}}}}`)
-	c.patch(get(c, &bootstrapv1.KThreesConfigTemplate{}), `{"spec":{"template":{"spec":{"joinToken":"PerMachine"}}}}`)
 	c.withoutSpareWorker()
 	c.setWorkerVersion(previous)
 	c.scale(1, 1)
@@ -119,6 +118,7 @@ func testTopologyWorkerUpdate(t *testing.T, at *environment.Management) {
 func testForeignWorkerUpdate(t *testing.T, at *environment.Management) {
 	const previous = "v1.36.2+k3s1"
 	c := newClusterAt(t, at, "foreign-update", version, 1, 0, withWorkerUpdates)
+	c.useSharedToken()
 	c.setWorkerVersion(previous)
 	c.scale(1, 1)
 	c.awaitSettled(1, 1)

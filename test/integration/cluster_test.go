@@ -113,7 +113,7 @@ func (s *fixture) scale(replicas int32) {
 	s.change(func(cp *controlplanev1.KThreesControlPlane) { cp.Spec.Replicas = new(replicas) })
 }
 
-// addWorker creates a worker's Machine.
+// addWorker creates the Machine of a worker that joins with the cluster's shared token.
 func (s *fixture) addWorker(name string) {
 	s.Helper()
 	cluster := &clusterv1.Cluster{}
@@ -123,7 +123,8 @@ func (s *fixture) addWorker(name string) {
 	infra.SetNamespace(s.name)
 	infra.SetName(name)
 	infra.SetLabels(map[string]string{clusterv1.ClusterNameLabel: s.name})
-	s.env.Create(s, infra, envtest.Config(machine), machine)
+	config := envtest.Config(machine, func(c *bootstrapv1.KThreesConfig) { c.Spec.JoinToken = bootstrapv1.SharedJoinToken })
+	s.env.Create(s, infra, config, machine)
 }
 
 // list returns the objects of the cluster's namespace.

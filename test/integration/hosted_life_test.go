@@ -230,7 +230,7 @@ func TestHosted_WorkersJoinAndAreDeletedFirst(t *testing.T) {
 	infra.SetNamespace(h.name)
 	infra.SetName(own)
 	infra.SetLabels(machine.Labels)
-	h.env.Create(t, infra, envtest.Config(machine, func(c *bootstrapv1.KThreesConfig) { c.Spec.JoinToken = bootstrapv1.PerMachineJoinToken }), machine)
+	h.env.Create(t, infra, envtest.Config(machine), machine)
 	h.await("the workers' Nodes", h.step, func() error {
 		for _, machine := range list(h.fixture, &clusterv1.MachineList{}).Items {
 			require.True(t, machine.Spec.Bootstrap.DataSecretName == nil || h.workersMayJoin(), "bootstrap data before the initialization")

@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/events"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -83,7 +84,7 @@ func bootstrapWithEvents(t *testing.T, recorder events.EventRecorder, cluster *c
 	env.Create(t, machine)
 	config := envtest.Config(machine, func(config *bootstrapv1.KThreesConfig) { config.Spec = spec })
 	env.Create(t, config)
-	if spec.JoinToken == bootstrapv1.PerMachineJoinToken {
+	if spec.JoinToken != bootstrapv1.SharedJoinToken && !util.IsControlPlaneMachine(machine) {
 		createJoinSecret(t, cluster, machine)
 	}
 	reconciler := &controllers.Reconciler{Client: env.Client, APIReader: env.Client, Recorder: recorder}

@@ -44,6 +44,10 @@ const SnapshotDefaultsAnnotation = "bootstrap.cluster.x-k8s.io/k3s-snapshot-defa
 // DataSecretLabel marks bootstrap data Secrets, so that the bootstrap provider recognizes them even without an owner reference.
 const DataSecretLabel = "bootstrap.cluster.x-k8s.io/k3s-data"
 
+// DefaultJoinTokenAnnotation on a KThreesConfig has the value PerMachine if the worker got its own token by default. The bootstrap
+// controller sets it before it renders the bootstrap data. Without it, an empty spec.joinToken means Shared.
+const DefaultJoinTokenAnnotation = "bootstrap.cluster.x-k8s.io/k3s-default-join-token"
+
 // ReopenJoinTokenAnnotation on a worker Machine with joinToken PerMachine makes its token valid again, so that a locked-out
 // worker can rejoin. The value is a time in RFC 3339 format, and the token is valid for 15 minutes from that time.
 const ReopenJoinTokenAnnotation = "bootstrap.cluster.x-k8s.io/k3s-reopen-join-token"
@@ -55,6 +59,6 @@ const JoinSecretLabel = "bootstrap.cluster.x-k8s.io/k3s-join"
 // bootstrap provider renders the worker's data only if the server CA Secret has the same hash.
 const JoinCAHashAnnotation = "bootstrap.cluster.x-k8s.io/k3s-join-ca-hash"
 
-// JoinStateAnnotation on the Secret <machine>-k3s-join records, as JSON, when the token expires and whether the Node has joined.
-// It is an annotation because clusterctl move and backups drop the Machine's status.
+// JoinStateAnnotation on the Secret <machine>-k3s-join records, as JSON, when the token expires, whether the Node has joined, and
+// whether a snapshot restore has removed it. It is an annotation because clusterctl move and backups drop the Machine's status.
 const JoinStateAnnotation = "bootstrap.cluster.x-k8s.io/k3s-join-state"

@@ -73,7 +73,7 @@ const (
 type JoinTokenMode string
 
 const (
-	// SharedJoinToken gives every worker the cluster's agent token, which does not expire. It is the default.
+	// SharedJoinToken gives every worker the cluster's agent token, which does not expire.
 	SharedJoinToken JoinTokenMode = "Shared"
 
 	// PerMachineJoinToken gives each worker Machine its own token, which is revoked when its Node has joined.
@@ -108,7 +108,8 @@ type KThreesConfigSpec struct {
 	Profile Profile `json:"profile,omitempty"`
 
 	// joinToken selects a worker's token. Shared is the cluster's agent token. PerMachine is a token that is revoked when the Node
-	// has joined; servers and MachinePools cannot use it. Defaults to Shared.
+	// has joined; servers, MachinePools and workers of other control plane providers cannot use it. Defaults to PerMachine for a
+	// new worker Machine that can use it and is not on an existing host, and otherwise to Shared.
 	// See https://github.com/capk3s/capk3s/blob/main/docs/worker-tokens.md
 	// +optional
 	JoinToken JoinTokenMode `json:"joinToken,omitempty"`

@@ -173,7 +173,7 @@ boot_start() {
 	if boot_has_systemd; then
 		systemctl start --no-block "$boot_service"
 	else
-		[ ! -e "$boot_dir/unlock.sh" ] || sh "$boot_dir/unlock.sh" "$boot_data" &
+		[ ! -e "$boot_dir/unlock.sh" ] || sh "$boot_dir/unlock.sh" || return
 		rc-service "$boot_service" start
 	fi
 }
@@ -333,8 +333,8 @@ until boot_is_up; do
 	sleep 3
 done
 boot_say "$boot_service is up"
-# If this machine later loses its data disk, it must join the existing servers. A worker keeps its certificate from now on.
-rm -f "$boot_dir/restore.sh" "$boot_dir/unlock.sh" /etc/rancher/k3s/config.yaml.d/80-peer.yaml
+# If this machine later loses its data disk, it must join the existing servers.
+rm -f "$boot_dir/restore.sh" /etc/rancher/k3s/config.yaml.d/80-peer.yaml
 
 # The first server now switches to joining. Otherwise it would initialize a second cluster if its disk were empty.
 if [ -e "$boot_dir/90-join.yaml" ]; then

@@ -115,7 +115,7 @@ type Machine struct {
 	// rotated, where the datastore may hold a different agent token than the server's configuration. It has no effect on a worker.
 	BackdatePasswords bool
 
-	// PerMachineToken is true if spec.joinToken is PerMachine. It has no effect on a server.
+	// PerMachineToken is true if the worker has its own token. It has no effect on a server.
 	PerMachineToken bool
 
 	// Files are the entries of spec.files, in order.

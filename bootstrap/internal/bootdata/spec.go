@@ -6,18 +6,17 @@ import bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 // the cluster's settings and any data from Secrets.
 func FromSpec(spec *bootstrapv1.KThreesConfigSpec) Machine {
 	return Machine{
-		Kubelet:         spec.AgentConfig.KubeletConfiguration.Raw,
-		Hardened:        spec.Profile == bootstrapv1.ProfileCIS,
-		Install:         spec.Install,
-		Proxy:           spec.Proxy,
-		PreCommands:     spec.PreK3sCommands,
-		PostCommands:    spec.PostK3sCommands,
-		IgnoreFailures:  spec.CommandFailurePolicy == bootstrapv1.IgnoreCommandFailure,
-		SharedShell:     spec.CommandShell == bootstrapv1.SharedCommandShell,
-		ClusterAPIK3s:   spec.Compatibility == bootstrapv1.ClusterAPIK3sCompatibility,
-		PerMachineToken: spec.JoinToken == bootstrapv1.PerMachineJoinToken,
-		separateShell:   spec.CommandShell == bootstrapv1.SeparateCommandShell,
-		specFiles:       spec.Files,
+		Kubelet:        spec.AgentConfig.KubeletConfiguration.Raw,
+		Hardened:       spec.Profile == bootstrapv1.ProfileCIS,
+		Install:        spec.Install,
+		Proxy:          spec.Proxy,
+		PreCommands:    spec.PreK3sCommands,
+		PostCommands:   spec.PostK3sCommands,
+		IgnoreFailures: spec.CommandFailurePolicy == bootstrapv1.IgnoreCommandFailure,
+		SharedShell:    spec.CommandShell == bootstrapv1.SharedCommandShell,
+		ClusterAPIK3s:  spec.Compatibility == bootstrapv1.ClusterAPIK3sCompatibility,
+		separateShell:  spec.CommandShell == bootstrapv1.SeparateCommandShell,
+		specFiles:      spec.Files,
 	}
 }
 

@@ -30,6 +30,10 @@ type Node struct {
 	Token *token.Token
 	Certs *certs.Set
 
+	// WithheldToken is the cluster's token if the node joins with its own. The node never gets it, but the spec must not expose it
+	// either. It may be nil.
+	WithheldToken *token.Token
+
 	// Network holds the network settings that a server inherits from the Cluster's spec.clusterNetwork.
 	Network clusternetwork.Network
 
@@ -95,6 +99,11 @@ func (n *Node) Assemble() (bootdata.Machine, error) {
 func (n *Node) tokens() (join, agent string, err error) {
 	if n.Token == nil {
 		return "", "", nil
+	}
+	if n.WithheldToken != nil {
+		if err := checkTokenNotExposed(&n.Content.spec.AgentConfig, n.WithheldToken); err != nil {
+			return "", "", err
+		}
 	}
 	if err := checkTokenNotExposed(&n.Content.spec.AgentConfig, n.Token); err != nil || n.Certs == nil {
 		return "", "", err

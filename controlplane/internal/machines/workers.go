@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/token/joinsecret"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -92,7 +93,7 @@ func (g *Group) JoiningWorkers(ctx context.Context, reader client.Reader, now ti
 		if err != nil {
 			return nil, err
 		}
-		if config != nil && config.Spec.JoinToken == bootstrapv1.PerMachineJoinToken {
+		if config != nil && joinsecret.IsRequestedBy(config) {
 			continue
 		}
 		since := renderedAt(config)

@@ -57,7 +57,7 @@ func TestJoiningWorkers_AreThoseThatMayStillUseTheSharedToken(t *testing.T) {
 	_, withoutData := add("without-data", 0)
 	withoutData.Annotations = nil
 	_, ownToken := add("own-token", time.Minute)
-	ownToken.Spec.JoinToken = bootstrapv1.PerMachineJoinToken
+	ownToken.Annotations[bootstrapv1.DefaultJoinTokenAnnotation] = string(bootstrapv1.PerMachineJoinToken)
 	pooled, _ := add("pooled", time.Hour)
 	pooled.CreationTimestamp, pooled.Spec.Bootstrap = metav1.NewTime(testTime), clusterv1.Bootstrap{DataSecretName: new("")}
 

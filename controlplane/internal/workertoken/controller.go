@@ -4,6 +4,9 @@
 // token is valid while the workload cluster has a matching bootstrap token Secret. That Secret is created once the Machine has
 // its bootstrap data, and deleted once it has a Node. A K3s agent retries until its token is accepted, so it may start first.
 //
+// A snapshot restore removes the Nodes of newer workers. Their tokens are then reopened, and no MachineHealthCheck replaces them
+// until they have had time to rejoin.
+//
 // Machines get no finalizer. A token that cannot be deleted expires within 15 minutes.
 package workertoken
 
@@ -63,7 +66,7 @@ type Reconciler struct {
 	outages backoff.Retries
 }
 
-// +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machines,verbs=get;list;watch
+// +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machines,verbs=get;list;watch;patch
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machines/status,verbs=patch
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=clusters,verbs=list;watch
 // +kubebuilder:rbac:groups=bootstrap.cluster.x-k8s.io,resources=kthreesconfigs,verbs=list;watch
@@ -150,8 +153,12 @@ func isWorker(machine *clusterv1.Machine) bool {
 // reconcile manages an existing join Secret regardless of spec.joinToken, because the field may have been changed after the
 // bootstrap data was rendered.
 func (r *Reconciler) reconcile(ctx context.Context, s *scope) (outcome, error) {
-	requested := s.config.Spec.JoinToken == bootstrapv1.PerMachineJoinToken && len(s.machine.Name) <= joinsecret.MaxMachineName
+	requested := joinsecret.IsRequestedBy(s.config) && len(s.machine.Name) <= joinsecret.MaxMachineName
 	if s.secret == nil {
+		// A worker without a token cannot rejoin after a restore.
+		if err := r.holdRemediation(ctx, s.machine, false); err != nil {
+			return outcome{}, err
+		}
 		if !requested || !s.machine.DeletionTimestamp.IsZero() || !needsToken(s.machine, s.now) {
 			return outcome{}, nil
 		}
@@ -174,10 +181,24 @@ func (r *Reconciler) reconcile(ctx context.Context, s *scope) (outcome, error) {
 
 // reconcileToken makes the token of a Machine with bootstrap data valid or revokes it.
 func (r *Reconciler) reconcileToken(ctx context.Context, s *scope, token joinsecret.Token) (outcome, error) {
-	// Record the join first, because it must not be forgotten if the workload cluster is unreachable.
-	current := readState(s.secret).observe(s.machine)
-	if err := r.writeState(ctx, s, current); err != nil {
+	record, err := r.restoreRecord(ctx, s.cluster)
+	if err != nil {
 		return outcome{}, err
+	}
+	// Record the join and a restore first, because they must not be forgotten if the workload cluster is unreachable.
+	current := readState(s.secret).observe(s.machine).observeRestore(s.machine, record, s.now)
+	if err := r.writeStateAndHold(ctx, s, current); err != nil {
+		return outcome{}, err
+	}
+	if current.holdsRemediation() && isRestored(record) {
+		exists, err := r.checkNode(ctx, s, current)
+		if err != nil {
+			return r.unavailable(ctx, s, true, err), nil
+		}
+		current = current.observeNode(s.machine, exists, s.now)
+		if err := r.writeStateAndHold(ctx, s, current); err != nil {
+			return outcome{}, err
+		}
 	}
 	p := planToken(s.machine, current, s.now)
 	valid := p.state.Expires.After(s.now)

@@ -78,6 +78,21 @@ func TestReconcile_SlowBootKeepsTheTokenValidForTwoHours(t *testing.T) {
 	assert.Nil(t, f.remote(), "joining ends the reopened period")
 }
 
+func TestReconcile_WaitingForAHostDoesNotUseUpTheTimeToJoin(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t)
+	f.reconcile(bootstrapv1.JoinTokenCreatedReason)
+	f.giveData()
+	for range maxExtensions + 3 {
+		f.skip(f.reconcile(bootstrapv1.JoinTokenValidReason))
+	}
+	f.provision()
+	for provisioned := f.clock.Now(); f.clock.Since(provisioned) < time.Hour; {
+		f.skip(f.reconcile(bootstrapv1.JoinTokenValidReason))
+	}
+	f.requireValidFor(10 * time.Minute)
+}
+
 func TestReconcile_InterruptedJoinGetsTheSameTokenAgain(t *testing.T) {
 	t.Parallel()
 	for name, interrupt := range map[string]func(*fixture){
@@ -180,9 +195,10 @@ func TestReconcile_KeepsTheCAHashCurrentUntilRendering(t *testing.T) {
 func TestReconcile_IgnoresOtherMachines(t *testing.T) {
 	t.Parallel()
 	for name, change := range map[string]func(*fixture){
-		"shared token": func(f *fixture) { f.update(f.config, func() { f.config.Spec.JoinToken = "" }) },
-		"no config":    func(f *fixture) { f.remove(f.config) },
-		"no Cluster":   func(f *fixture) { f.remove(f.cluster) },
+		"config of an earlier release": func(f *fixture) { f.update(f.config, func() { f.config.Annotations = nil }) },
+		"shared token":                 func(f *fixture) { f.update(f.config, func() { f.config.Spec.JoinToken = bootstrapv1.SharedJoinToken }) },
+		"no config":                    func(f *fixture) { f.remove(f.config) },
+		"no Cluster":                   func(f *fixture) { f.remove(f.cluster) },
 		"server": func(f *fixture) {
 			f.update(f.machine, func() { f.machine.Labels[clusterv1.MachineControlPlaneLabel] = "" })
 		},

@@ -51,7 +51,7 @@ func newFixture(t *testing.T) *fixture {
 	f.cluster = envtest.Cluster(env.Namespace(t), "c")
 	f.controlPlane, f.machine = envtest.ControlPlane(f.cluster), envtest.Machine(f.cluster, "w")
 	env.Create(t, f.cluster, f.controlPlane, f.machine)
-	f.config = envtest.Config(f.machine, func(c *bootstrapv1.KThreesConfig) { c.Spec.JoinToken = bootstrapv1.PerMachineJoinToken })
+	f.config = envtest.Config(f.machine, recordDefault)
 	env.Create(t, f.config)
 	// Cluster API always sets a phase. Without it, removing the only condition would leave an empty status, which is invalid.
 	f.updateStatus(f.machine, func() { f.machine.Status.SetTypedPhase(clusterv1.MachinePhasePending) })
@@ -59,6 +59,11 @@ func newFixture(t *testing.T) *fixture {
 	f.setInitialized(metav1.ConditionTrue)
 	f.restart(env.Client, env.Client)
 	return f
+}
+
+// recordDefault requests a token as the bootstrap provider does for a spec without joinToken.
+func recordDefault(config *bootstrapv1.KThreesConfig) {
+	config.Annotations = map[string]string{bootstrapv1.DefaultJoinTokenAnnotation: string(bootstrapv1.PerMachineJoinToken)}
 }
 
 // restart replaces the reconciler with one that has no memory.
@@ -108,8 +113,13 @@ func (f *fixture) giveData() {
 	f.update(f.machine, func() { f.machine.Spec.Bootstrap.DataSecretName = new("w") })
 }
 
+// provision gives the Machine a provider ID that is unique among the tests.
+func (f *fixture) provision() {
+	f.update(f.machine, func() { f.machine.Spec.ProviderID = "test://" + f.machine.Namespace })
+}
+
 func (f *fixture) giveNode() {
-	f.updateStatus(f.machine, func() { f.machine.Status.NodeRef.Name = "w" })
+	f.updateStatus(f.machine, func() { f.machine.Status.NodeRef.Name = f.machine.Namespace })
 }
 
 // reopen sets the reopen annotation to the current time.
@@ -124,6 +134,7 @@ func (f *fixture) booting() *fixture {
 	f.Helper()
 	f.reconcile(bootstrapv1.JoinTokenCreatedReason)
 	f.giveData()
+	f.provision()
 	f.reconcile(bootstrapv1.JoinTokenValidReason)
 	return f
 }

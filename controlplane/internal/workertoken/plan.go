@@ -19,11 +19,13 @@ const (
 	extensionInterval = 5 * time.Minute
 
 	// maxExtensions limits the time to join to about two hours. Extensions are counted instead of elapsed time, so that a pause,
-	// a move or an outage does not use up the limit.
+	// a move, an outage or the wait for a host does not use up the limit.
 	maxExtensions = int(2 * time.Hour / extensionInterval)
 
-	// rejoinAction makes a joined worker use its reopened token. The servers ignore the token while K3s has a valid certificate.
-	rejoinAction = "remove agent/client-kubelet.crt from the machine's K3s data directory and restart the service k3s-agent"
+	// rejoinAdvice is for a worker whose machine lacks the service capk3s-unlock. The servers ignore a reopened token while K3s has
+	// a valid certificate.
+	rejoinAdvice = "If the worker does not rejoin within two minutes, remove agent/client-kubelet.crt from the machine's K3s data " +
+		"directory and restart the service k3s-agent"
 )
 
 // state is the content of [bootstrapv1.JoinStateAnnotation].
@@ -32,7 +34,7 @@ type state struct {
 	// recorded before the token is written, so after this time there is nothing to revoke.
 	Expires time.Time `json:"expires,omitzero"`
 
-	// Extensions counts how often Expires was set while waiting for the Node.
+	// Extensions counts how often Expires was set while waiting for the Node of a provisioned machine.
 	Extensions int `json:"extensions,omitempty"`
 
 	// Joined is true once the Machine has had a Node.
@@ -41,6 +43,15 @@ type state struct {
 	// Fulfilled is the value that [bootstrapv1.ReopenJoinTokenAnnotation] had when the Node joined. That request is ignored, so
 	// that joining always revokes the token.
 	Fulfilled string `json:"fulfilled,omitempty"`
+
+	// NodeDeleted is true if the Node was deleted, and not by a restore. A later restore does not reopen the token.
+	NodeDeleted bool `json:"nodeDeleted,omitempty"`
+
+	// Restoring is true from the start of a restore until it is known whether the restored cluster has the Node.
+	Restoring bool `json:"restoring,omitempty"`
+
+	// RejoinUntil is the end of the time in which a worker may rejoin after a restore has removed its Node. Otherwise it is zero.
+	RejoinUntil time.Time `json:"rejoinUntil,omitzero"`
 }
 
 // observe returns the state after recording whether the Machine has a Node.
@@ -97,7 +108,10 @@ func planToken(machine *clusterv1.Machine, s state, now time.Time) plan {
 func planJoining(machine *clusterv1.Machine, s state, reopenedUntil, now time.Time) plan {
 	if s.Extensions < maxExtensions && !now.Before(nextExtension(s)) {
 		s.Expires = now.Add(lifetime).UTC().Truncate(time.Second)
-		s.Extensions++
+		// A Machine without a provider ID may be waiting for a host or for quota, which can take days.
+		if machine.Spec.ProviderID != "" {
+			s.Extensions++
+		}
 	}
 	if reopenedUntil.After(s.Expires) {
 		s.Expires = reopenedUntil
@@ -119,13 +133,18 @@ func nextExtension(s state) time.Time { return s.Expires.Add(extensionInterval -
 func planJoined(machine *clusterv1.Machine, s state, reopenedUntil time.Time) plan {
 	s.Expires = reopenedUntil
 	switch {
+	case s.RejoinUntil.After(reopenedUntil):
+		s.Expires = s.RejoinUntil
+		// Poll, because no watch reports a Node that lacks its provider ID.
+		return plan{s, ready(bootstrapv1.JoinTokenValidReason, "Reopened the join token until %s, because a snapshot restore removed the Node. %s",
+			s.Expires.Format(time.RFC3339), rejoinAdvice).retryIn(retryInterval)}
 	case !reopenedUntil.IsZero():
-		return plan{s, ready(bootstrapv1.JoinTokenValidReason, "Reopened the join token until %s. To make the worker rejoin, %s",
-			reopenedUntil.Format(time.RFC3339), rejoinAction)}
+		return plan{s, ready(bootstrapv1.JoinTokenValidReason, "Reopened the join token until %s. %s", reopenedUntil.Format(time.RFC3339), rejoinAdvice)}
+	case s.Restoring && nodeIsDeleted(machine):
+		return plan{s, waiting(bootstrapv1.WaitingForWorkloadClusterReason, "Waiting for the snapshot restore to complete, to reopen the join token")}
 	case nodeIsDeleted(machine):
 		return plan{s, blocked(bootstrapv1.WorkerLockedOutReason, "The worker cannot rejoin, because its Node was deleted and its join token "+
-			"is revoked. Delete the Machine so that it is replaced. To keep the machine instead, reopen the token, and then %s. "+
-			"To reopen the token, run: %s", rejoinAction, reopenCommand(machine))}
+			"is revoked. Delete the Machine so that it is replaced. To keep the machine instead, reopen the token: %s", reopenCommand(machine))}
 	}
 	return plan{s, ready(bootstrapv1.JoinTokenRevokedReason, "Revoked the join token, because the Node has joined. "+
 		`If the K3s agent keeps logging "Node authorization rejected" or "not authorized", `+

@@ -50,14 +50,14 @@ func TestPlanToken_FollowsTheReopenAnnotation(t *testing.T) {
 	}
 }
 
-// A reopened token has no effect until the certificate is removed.
-func TestPlanToken_AdvisesRemovingTheCertificateOfALockedOutWorker(t *testing.T) {
-	for annotation, reason := range map[string]string{"": bootstrapv1.WorkerLockedOutReason, "2030-01-01T12:00:00Z": bootstrapv1.JoinTokenValidReason} {
+// On a machine without capk3s-unlock, a reopened token has no effect until the certificate is removed.
+func TestPlanToken_AdvisesRemovingTheCertificateWhileReopened(t *testing.T) {
+	for annotation, s := range map[string]state{"2030-01-01T12:00:00Z": {Joined: true}, "": {Joined: true, RejoinUntil: start.Add(lifetime)}} {
 		machine := &clusterv1.Machine{}
 		machine.Annotations = map[string]string{bootstrapv1.ReopenJoinTokenAnnotation: annotation}
 		deleteNode(machine)
-		got := planToken(machine, state{Joined: true}, start).outcome
-		assert.Equal(t, reason, got.reason)
+		got := planToken(machine, s, start).outcome
+		assert.Equal(t, bootstrapv1.JoinTokenValidReason, got.reason)
 		assert.Contains(t, got.message, "remove agent/client-kubelet.crt")
 	}
 }

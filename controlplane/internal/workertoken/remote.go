@@ -41,9 +41,9 @@ type remoteToken struct {
 	secret *corev1.Secret
 }
 
-// readRemoteToken reads a token from the workload cluster. It returns errUnreachable without a request if the cluster is known
-// to be unreachable.
-func (r *Reconciler) readRemoteToken(ctx context.Context, s *scope, token joinsecret.Token) (*remoteToken, error) {
+// workloadClient returns an uncached client for the workload cluster. It returns errUnreachable without a request if the cluster
+// is known to be unreachable.
+func (r *Reconciler) workloadClient(ctx context.Context, s *scope) (client.Client, error) {
 	cluster := client.ObjectKeyFromObject(s.cluster)
 	if _, err := workload.HealthyClient(ctx, r.ClusterCache, cluster); err != nil || s.now.Before(r.outages.Get(cluster.String()).Next) {
 		return nil, errUnreachable
@@ -52,6 +52,15 @@ func (r *Reconciler) readRemoteToken(ctx context.Context, s *scope, token joinse
 	uncached, err := r.ClusterCache.GetUncachedClient(ctx, cluster)
 	if err != nil {
 		return nil, errUnreachable
+	}
+	return uncached, nil
+}
+
+// readRemoteToken reads a token from the workload cluster.
+func (r *Reconciler) readRemoteToken(ctx context.Context, s *scope, token joinsecret.Token) (*remoteToken, error) {
+	uncached, err := r.workloadClient(ctx, s)
+	if err != nil {
+		return nil, err
 	}
 	remote := &remoteToken{client: uncached, token: token}
 	secret := &corev1.Secret{}

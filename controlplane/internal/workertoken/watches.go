@@ -60,10 +60,10 @@ func secretToMachine(_ context.Context, secret client.Object) []ctrl.Request {
 	return []ctrl.Request{{NamespacedName: client.ObjectKey{Namespace: secret.GetNamespace(), Name: name}}}
 }
 
-// configChanged reports whether a KThreesConfig had joinToken PerMachine before or after an update.
+// configChanged reports whether a KThreesConfig requests a token before or after an update.
 func configChanged(e event.UpdateEvent) bool {
 	before, after := e.ObjectOld.(*bootstrapv1.KThreesConfig), e.ObjectNew.(*bootstrapv1.KThreesConfig)
-	return before.Spec.JoinToken == bootstrapv1.PerMachineJoinToken || after.Spec.JoinToken == bootstrapv1.PerMachineJoinToken
+	return joinsecret.IsRequestedBy(before) || joinsecret.IsRequestedBy(after)
 }
 
 // clusterChanged reports whether a Cluster update changes a field that the reconciler reads.
@@ -76,7 +76,8 @@ func clusterChanged(e event.UpdateEvent) bool {
 		before.Labels[clusterv1.WatchLabel] != after.Labels[clusterv1.WatchLabel]
 }
 
-// recordChanged reports whether a control plane update changes the initialization record, which holds the CA hash.
+// recordChanged reports whether a control plane update changes the initialization record, which holds the CA hash and
+// the state of a restore.
 func recordChanged(e event.UpdateEvent) bool {
 	const record = controlplanev1.InitializedAnnotation
 	return e.ObjectOld.GetAnnotations()[record] != e.ObjectNew.GetAnnotations()[record]

@@ -49,7 +49,11 @@ func TestSetupWithManager_ReconcilesWhenAnInputChanges(t *testing.T) {
 	}
 
 	await(bootstrapv1.WaitingForControlPlaneReason)
-	f.update(f.config, func() { f.config.Spec.JoinToken = "" })
+	f.update(f.config, func() { f.config.Annotations = nil })
+	await("")
+	f.update(f.config, func() { recordDefault(f.config) })
+	await(bootstrapv1.WaitingForControlPlaneReason)
+	f.update(f.config, func() { f.config.Spec.JoinToken = bootstrapv1.SharedJoinToken })
 	await("")
 	f.update(f.config, func() { f.config.Spec.JoinToken = bootstrapv1.PerMachineJoinToken })
 	await(bootstrapv1.WaitingForControlPlaneReason)

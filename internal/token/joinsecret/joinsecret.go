@@ -3,6 +3,7 @@
 package joinsecret
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -44,6 +45,12 @@ func (t Token) Value() string { return bootstraputil.TokenFromIDAndSecret(t.ID, 
 
 // Format writes the ID and a placeholder for the secret, for every verb.
 func (t Token) Format(f fmt.State, _ rune) { _, _ = io.WriteString(f, t.ID+".[redacted]") }
+
+// IsRequestedBy reports whether the Machine of a KThreesConfig gets its own token, either by its spec or by the recorded default.
+func IsRequestedBy(config *bootstrapv1.KThreesConfig) bool {
+	recorded := bootstrapv1.JoinTokenMode(config.Annotations[bootstrapv1.DefaultJoinTokenAnnotation])
+	return cmp.Or(config.Spec.JoinToken, recorded) == bootstrapv1.PerMachineJoinToken
+}
 
 // Name returns the name of the Secret with a Machine's token.
 func Name(machine string) string { return machine + suffix }
