@@ -110,8 +110,8 @@ The leader, size, quota and alarms of etcd are read from its members (in JSON: "
 route to the control plane endpoint. Without them, the command prints the cause and still shows everything else.
 
 If an in-place rollout has stopped, the reason is printed above the tables (in JSON: "rolloutStopped"). So is a warning
-if the cluster manages itself and does not encrypt Secrets, because its snapshots then contain its keys, or if the providers
-need cert-manager and it is missing (in JSON: "warnings").
+if the cluster manages itself and does not encrypt Secrets, because its snapshots then contain its keys, if new workers would
+get the server token, or if the providers need cert-manager and it is missing (in JSON: "warnings").
 
 For a hosted control plane, the command shows the datastore and the Pods instead of Machines and etcd (in JSON: "hosted"). It
 also reports lost data, and a control plane that the operator does not reconcile.
@@ -153,6 +153,7 @@ func readStatus(ctx context.Context, s *target.Scope, now time.Time) (*status, e
 	if result.ProviderProblem != "" {
 		result.Warnings = append(result.Warnings, result.ProviderProblem)
 	}
+	result.Warnings = append(result.Warnings, serverTokenWarnings(ctx, s)...)
 	if lacksCertManager(ctx, s.Client) {
 		result.Warnings = append(result.Warnings, certManagerWarning)
 	}

@@ -59,7 +59,24 @@ func planCluster(ctx context.Context, s *target.Scope, now time.Time) (*clusterT
 		return nil, err
 	}
 	findWrongSecrets(ctx, s, result, now)
+	if err := findServerTokenOnWorkers(ctx, s, result); err != nil {
+		return nil, err
+	}
 	return result, nil
+}
+
+// findServerTokenOnWorkers adds a finding for each group of workers that would still get the server token. cluster-api-k3s creates no
+// agent token, so a Secret that cannot be read is assumed to have none.
+func findServerTokenOnWorkers(ctx context.Context, s *target.Scope, result *clusterTakeover) error {
+	if stored, err := token.Stored(ctx, s.Client, client.ObjectKeyFromObject(s.Cluster)); err == nil && stored.Agent != "" {
+		return nil
+	}
+	workers, err := s.SharedTokenWorkers(ctx)
+	for _, about := range workers {
+		result.addFinding(about, "its workers use a shared token, and the cluster has no agent token",
+			"would give new workers the server token, which can read the CA keys, until you add an agent token ("+target.AgentTokenProcedure+")")
+	}
+	return err
 }
 
 // findOutdated adds a finding if a server needs a rollout. The strategy can be InPlace only if the cluster was already taken over.
