@@ -28,6 +28,7 @@ func TestReal(t *testing.T) {
 	t.Run("held", s.testRestoreOverHeldServer)
 	t.Run("deletion", s.testDeletion)
 	t.Run("snapshots", s.testSnapshots)
+	t.Run("defaults", s.testDefaults)
 	t.Run("in-place", s.testOneServerInPlace)
 	t.Run("own-host", s.testOwnHost)
 	t.Run("settings", s.testSettings)

@@ -47,6 +47,13 @@ if [ -e "$units/k3s-agent-unlock.service" ]; then
 	rm "$units/k3s-agent-unlock.service"
 fi
 
+# With OpenRC, the bootstrap of a worker with its own token creates this service.
+if [ -e /etc/init.d/capk3s-unlock ]; then
+	rc-service capk3s-unlock stop || true
+	rc-update del capk3s-unlock default || true
+	rm /etc/init.d/capk3s-unlock
+fi >/dev/null 2>&1 9<&-
+
 # The uninstall script removes the service first, and then the configuration. A service without the Machine's drop-in file is therefore
 # a later installation.
 drop_in=
