@@ -131,6 +131,9 @@ func saveRecords(ctx context.Context, s *scope, p *plan) (err error) {
 	s.chooseSnapshotFolder(p)
 	annotations := map[string]string{}
 	maps.Copy(annotations, s.ControlPlane.Annotations)
+	if record, settled := s.encryption(); settled || p.create != nil {
+		annotations[controlplanev1.SecretsEncryptionAnnotation] = record.Annotation()
+	}
 	if p.record != nil {
 		if annotations[controlplanev1.InitializedAnnotation], err = p.record.Annotation(); err != nil {
 			return err
@@ -290,6 +293,7 @@ func (r *Reconciler) createMachine(ctx context.Context, s *scope, c *machines.Cr
 	}
 	w := r.writer(s)
 	w.SnapshotDefaults = s.snapshotDefaults()
+	w.Encryption, _ = s.encryption()
 	name := cmp.Or(c.Name, s.NewName())
 	if err := w.Create(ctx, c, name, s.network()); err != nil {
 		s.memory.Retries.Add(createMachineOperation, text.APIError(err), s.now)

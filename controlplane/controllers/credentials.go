@@ -30,19 +30,20 @@ import (
 // reconcileCredentials reconciles the token, the CAs and the kubeconfig, and stores the result in the scope.
 func (r *Reconciler) reconcileCredentials(ctx context.Context, s *scope) (err error) {
 	s.credentials, err = credentials.Reconcile(ctx, r.credentialsInput(s))
-	return errors.Join(err, r.recovery(s).Update(ctx, &s.credentials))
+	return errors.Join(err, r.readTokenOrigin(ctx, s), r.recovery(s).Update(ctx, &s.credentials))
 }
 
 func (r *Reconciler) recovery(s *scope) *credentials.Recovery {
 	spec := &s.ControlPlane.Spec
 	settings := s.dropIns.ServerSettings(s.Cluster, &spec.KThreesConfigSpec).Canonical()
+	encrypted, _ := s.encryption()
 	bucket := snapshot.SettingsOf(s.ControlPlane).Bucket
 	// A command on the servers can configure a bucket that only their snapshots reveal.
 	listedInBucket := slices.ContainsFunc(s.snapshots, func(known snapshot.Snapshot) bool { return known.InBucket() })
 	usesBucket := bucket != nil || settings.Effective("etcd-s3") == "true" || listedInBucket
 	return &credentials.Recovery{
 		Keeper: r.keeper(s), Record: s.record, External: usesBucket || !s.embeddedEtcd() || settings.HasDatastore(), Bucket: bucket,
-		Version: spec.Version, Encrypted: settings.Effective("secrets-encryption") == "true", InUse: s.hasServerWithNode(),
+		Version: spec.Version, Encrypted: encrypted.Enabled, InUse: s.hasServerWithNode(),
 	}
 }
 

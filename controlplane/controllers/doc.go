@@ -17,6 +17,7 @@
 //	credentials.go     reconciles the token, the CAs and the kubeconfig, and plans CA rotations
 //	expiry.go          finds the Machines whose certificates expire soon
 //	spec_check.go      validates the spec
+//	encryption.go      chooses and records the secrets encryption
 //	snapshot_folder.go chooses the cluster's folder in the bucket
 //	snapshot_latest.go searches the bucket for a restore, and records an emptied cluster
 //

@@ -16,6 +16,7 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/internal/operation"
 	"github.com/capk3s/capk3s/internal/operation/inplace"
+	"github.com/capk3s/capk3s/internal/spec/encryption"
 	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/outdated"
 	"github.com/capk3s/capk3s/pkg/refusal"
@@ -157,7 +158,8 @@ func (s *scope) newUpdate(machine *clusterv1.Machine) inplace.Record {
 	}
 	fields := s.changesOf(machine).Restart
 	if slices.ContainsFunc(fields, func(field string) bool { return strings.HasPrefix(field, outdated.ConfigField) }) {
-		record.Settings = &inplace.Settings{ServerConfig: spec.KThreesConfigSpec.ServerConfig, AgentConfig: spec.KThreesConfigSpec.AgentConfig}
+		desired := encryption.OfServer(&s.Configs[machine.Name].Spec).Apply(&spec.KThreesConfigSpec)
+		record.Settings = &inplace.Settings{ServerConfig: desired.ServerConfig, AgentConfig: desired.AgentConfig}
 	}
 	if slices.Contains(fields, outdated.ConfigField+".files") {
 		record.Settings.SetFiles(s.Configs[machine.Name].Spec.Files, spec.KThreesConfigSpec.Files)

@@ -149,7 +149,12 @@ func TestReconcile_DoesNotActUntilTheRecordIsInTheSecret(t *testing.T) {
 	f.run(t, 1)
 	working, quota := f.Client, errors.New("exceeded quota")
 	f.Client = interceptor.NewClient(env.Client, interceptor.Funcs{
-		Create: func(context.Context, client.WithWatch, client.Object, ...client.CreateOption) error { return quota },
+		Patch: func(ctx context.Context, c client.WithWatch, object client.Object, patch client.Patch, options ...client.PatchOption) error {
+			if object.GetName() == clustersecret.RecordsSecretName(f.cluster.Name) {
+				return quota
+			}
+			return c.Patch(ctx, object, patch, options...)
+		},
 	})
 	for range 2 {
 		_, err := f.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.controlPlane)})
@@ -177,9 +182,9 @@ func TestReconcile_IgnoresRecordsOfADeletedClusterOfTheSameName(t *testing.T) {
 	leftover, _, err := keeper.Create(t.Context(), clustersecret.RecordsSecretName(f.cluster.Name),
 		map[string][]byte{"revision": []byte("7"), "initialization": []byte(completedRestore)})
 	require.NoError(t, err)
-	f.run(t, 1)
 	_, err = f.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.controlPlane)})
 	require.ErrorContains(t, err, "garbage collector")
+	assert.Empty(t, f.listMachines(t))
 	env.Refresh(t, f.controlPlane)
 	assert.Empty(t, f.controlPlane.Annotations)
 	assert.Equal(t, leftover.ResourceVersion, f.recordsSecret(t).ResourceVersion)

@@ -92,6 +92,7 @@ func restoreChecks(s *scope) restore.Checks {
 		NoRecentCreateFailure:     noRecentCreateFailure(s),
 		TopologyVersionSettled:    topologyVersionSettled(s),
 		SpecFitsServers:           specFitsServers(s),
+		SnapshotFitsEncryption:    snapshotFitsEncryption(s),
 		BootstrapDataFits:         restoredDataFits(s),
 		VolumeHolds:               s.restoreHolds(),
 		HostsReachable:            s.hosts.ForCleanup(s.hostsOf(s.Machines.Filter(s.etcd().NodeReady))),

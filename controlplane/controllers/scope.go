@@ -71,6 +71,9 @@ type scope struct {
 
 	credentials credentials.Result
 
+	// tokenSupplied is true if a cluster that appears to be new has an external datastore, and a token that may open data in it.
+	tokenSupplied bool
+
 	// proxy is the value of spec.proxyURLFrom.
 	proxy    credentials.Proxy
 	workload workload.Observation

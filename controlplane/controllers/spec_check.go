@@ -70,9 +70,12 @@ func specValidCondition(s *scope, rejected error) metav1.Condition {
 			add(controlplanev1.SpecInvalidReason, text.APIError(err))
 		}
 	}
-	result := speccheck.Check(s.specInput(s.network()))
+	in := s.specInput(s.network())
+	result, encrypted := speccheck.Check(in), s.checkEncryption(in)
 	add(controlplanev1.SpecInvalidReason, result.Errors...)
+	add(controlplanev1.SpecInvalidReason, encrypted.Errors...)
 	add(controlplanev1.ReplicasInvalidReason, replicasProblem(s)...)
+	add(controlplanev1.SettingsIgnoredReason, encrypted.Warnings...)
 	add(controlplanev1.SettingsIgnoredReason, result.Warnings...)
 	add(controlplanev1.SettingsIgnoredReason, releaseWarnings(s)...)
 	add(controlplanev1.SettingsIgnoredReason, speccheck.ExpiryDays(&s.ControlPlane.Spec)...)
@@ -124,6 +127,8 @@ func (s *scope) specInput(network clusternetwork.Network) speccheck.Input {
 	in.TemplateKind = spec.MachineTemplate.Spec.InfrastructureRef.Kind
 	in.Replicas = ptr.Deref(spec.Replicas, 1)
 	in.Tolerated = s.record.Tolerated
+	in.Encryption, _ = s.encryption()
+	in.Restores = s.restoreIsPending()
 	// The spec must be compatible with the existing servers, except while the first server is still starting. That server has no
 	// data yet and can simply be replaced.
 	if s.state().Phase != initialization.Starting {

@@ -34,6 +34,7 @@ func (r *Reconciler) report(ctx context.Context, s *scope, p *plan) error {
 	reportVersions(s)
 	s.catalog().UpdateMetrics()
 	s.ControlPlane.Status.InheritedNetwork = s.network()
+	s.ControlPlane.Status.SecretsEncryption = s.encryptionStatus()
 	reportLastRemediation(s)
 	r.reportInitialized(s, p)
 	reportToken(s, p)

@@ -23,16 +23,26 @@ type servers struct {
 
 	// exceptions are CEL expressions, each of which allows any change if it is true.
 	exceptions []string
+
+	// encryptionExceptions are further exceptions for secretsEncryption.
+	encryptionExceptions []string
 }
 
 var machineServers = servers{
 	path: ".spec.kthreesConfigSpec",
 	unsetValues: map[string]string{
 		"disable-cloud-controller": "true",
-		"secrets-encryption":       isSet("OBJECT", ".spec.kthreesConfigSpec.profile"),
+		"secrets-encryption":       "(" + isSet("OBJECT", ".spec.kthreesConfigSpec.profile") + " || " + recordedEncryption + ")",
 	},
 	exceptions: []string{hasDropIn("self"), hasDropIn("oldSelf"), isBeingCorrected},
+	// The setting must match the snapshot of a restore.
+	encryptionExceptions: []string{isSet("self", ".spec.restore")},
 }
+
+const encryptionStatus = ".status.secretsEncryption"
+
+// recordedEncryption is the CEL value of the cluster's default for secretsEncryption.
+var recordedEncryption = "(" + isSet("self", encryptionStatus) + " && self" + encryptionStatus + ")"
 
 // inherited lists the settings that can come from the Cluster. status.inheritedNetwork holds their values by field name.
 var inherited = []string{"cluster-cidr", "service-cidr", "cluster-domain"}
@@ -59,6 +69,10 @@ func keepCriticalSettings(schema *apiextensionsv1.JSONSchemaProps, kind servers)
 		alternatives := append([]string{value("self") + " == " + value("oldSelf")}, kind.exceptions...)
 		if key.Name == "cluster-dns" {
 			alternatives = append(alternatives, isSet("self", path)+" != "+isSet("oldSelf", path)+" && "+kind.hasOwnServiceCIDR())
+		}
+		if key.Name == "secrets-encryption" {
+			alternatives = append(alternatives, "!"+isSet("self", encryptionStatus)+" && !("+isSet("self", path)+" && "+isSet("oldSelf", path)+")")
+			alternatives = append(alternatives, kind.encryptionExceptions...)
 		}
 		schema.XValidations = append(schema.XValidations, apiextensionsv1.ValidationRule{
 			Rule: strings.Join(alternatives, " || "),

@@ -26,7 +26,7 @@ var (
 
 var hostedServers = servers{
 	path:        ".spec",
-	unsetValues: map[string]string{"disable-cloud-controller": "true", "egress-selector-mode": "'cluster'"},
+	unsetValues: map[string]string{"disable-cloud-controller": "true", "egress-selector-mode": "'cluster'", "secrets-encryption": recordedEncryption},
 	exceptions:  []string{neverReady},
 }
 

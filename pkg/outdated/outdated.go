@@ -16,6 +16,7 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/operation/inplace"
 	"github.com/capk3s/capk3s/internal/spec/clusternetwork"
+	"github.com/capk3s/capk3s/internal/spec/encryption"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
@@ -69,13 +70,15 @@ func configMatches(spec *controlplanev1.KThreesControlPlaneSpec, config *bootstr
 	return rendered.Equal(current, desired, spec.Version)
 }
 
-// effectiveSpecs returns the spec of a server's KThreesConfig and the desired one, both with the network settings and the snapshot
-// defaults that the server inherited. Neither a new default nor setting the same values explicitly therefore causes a rollout.
+// effectiveSpecs returns the spec of a server's KThreesConfig and the desired one, both with the network settings, the snapshot
+// defaults and the encryption that the server inherited. Neither a new default nor setting the same values explicitly
+// therefore causes a rollout.
 func effectiveSpecs(spec *controlplanev1.KThreesControlPlaneSpec, config *bootstrapv1.KThreesConfig) (current, desired *bootstrapv1.KThreesConfigSpec) {
 	// Ignore the errors: if an annotation is invalid, the two specs are compared without its settings.
 	network, _ := clusternetwork.OfConfig(config)
 	snapshots, _ := k3s.SnapshotDefaultsOf(config)
-	return snapshots.Apply(clusternetwork.Apply(network, &config.Spec)), snapshots.Apply(clusternetwork.Apply(network, &spec.KThreesConfigSpec))
+	desired = encryption.OfServer(&config.Spec).Apply(&spec.KThreesConfigSpec)
+	return snapshots.Apply(clusternetwork.Apply(network, &config.Spec)), snapshots.Apply(clusternetwork.Apply(network, desired))
 }
 
 // dueReasons returns the time-based reasons for a rollout: spec.rollout.after and expiring certificates.

@@ -7,11 +7,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	rbacv1 "k8s.io/api/rbac/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/test/envtest"
 )
 
 func TestStatus_WarnsOfUnencryptedSecretsInAClusterThatManagesItself(t *testing.T) {
@@ -31,11 +31,8 @@ func TestStatus_WarnsOfUnencryptedSecretsInAClusterThatManagesItself(t *testing.
 			t.Parallel()
 			f := newFixture(t)
 			if c.encrypted {
-				// The setting is immutable.
-				require.NoError(t, env.Client.Delete(t.Context(), f.controlPlane))
-				f.controlPlane = envtest.ControlPlane(f.cluster)
-				f.controlPlane.Spec.KThreesConfigSpec.ServerConfig.SecretsEncryption = new(true)
-				env.Create(t, f.controlPlane)
+				metav1.SetMetaDataAnnotation(&f.controlPlane.ObjectMeta, controlplanev1.SecretsEncryptionAnnotation, `{"enabled":true}`)
+				require.NoError(t, env.Client.Update(t.Context(), f.controlPlane))
 			}
 			recordClusterUID(t, f.controlPlane, c.uid)
 			if c.limited {

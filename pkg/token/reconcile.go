@@ -253,6 +253,9 @@ func (r *reconciler) store(ctx context.Context, old *corev1.Secret, token Token,
 		signature = ""
 	}
 	r.annotate(signature)
+	if event == CreatedEvent {
+		r.Annotations[controlplanev1.TokenGeneratedForAnnotation] = string(r.EffectiveOwner().Object.GetUID())
+	}
 	stored := old != nil
 	if stored {
 		secret, err = r.Keeper.Replace(ctx, old, token.data(serverKey))

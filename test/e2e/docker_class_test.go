@@ -68,14 +68,13 @@ func (s *dockerSuite) testClusterClass(t *testing.T, more ...func(*testing.T, *d
 	}
 }
 
-// createFromClass applies the release's ClusterClass and its cluster template. The class also gets a bucket and secrets encryption.
+// createFromClass applies the release's ClusterClass and its cluster template. The class also gets a bucket.
 func (c *dockerCluster) createFromClass(t *testing.T, store *environment.S3, want clusterSpec) {
 	t.Helper()
 	c.user.Run(t, "kubectl apply --namespace "+c.namespace+" -f "+quickstart.Downloads+"/clusterclass-k3s-docker.yaml")
 	template := getNamed(c.cluster, "k3s-docker", &controlplanev1.KThreesControlPlaneTemplate{})
 	patch := client.MergeFrom(template.DeepCopy())
 	template.Spec.Template.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.S3 = c.createBucketSecret(t.Context(), store)
-	template.Spec.Template.Spec.KThreesConfigSpec.ServerConfig.SecretsEncryption = new(true)
 	require.NoError(t, c.at.Client.Patch(t.Context(), template, patch))
 
 	c.applyTemplate("docker-topology", want)

@@ -70,7 +70,9 @@ func (c *cluster) requireSettingsChange(server *clusterv1.Machine) {
 	c.awaitUpdated(minorRelease)
 	requireNode(42)
 	assert.FileExists(c.t, host.Path(registries))
-	assert.Equal(c.t, c.controlPlane().Spec.KThreesConfigSpec, getNamed(c, server.Name, &bootstrapv1.KThreesConfig{}).Spec)
+	updated := c.controlPlane().Spec.KThreesConfigSpec
+	updated.ServerConfig.SecretsEncryption = new(true) // The update keeps the cluster's default.
+	assert.Equal(c.t, updated, getNamed(c, server.Name, &bootstrapv1.KThreesConfig{}).Spec)
 	//nolint:gosec // The test only reads the certificate's names.
 	connection, err := tls.Dial("tcp", net.JoinHostPort(host.Address().String(), "6443"), &tls.Config{InsecureSkipVerify: true})
 	require.NoError(c.t, err)

@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"bytes"
 	"context"
 	"net"
 	"os"
@@ -79,7 +80,18 @@ func (s *dockerSuite) testHosted(t *testing.T) {
 			h.awaitSettled(1, 2)
 		}
 		c.mark("saved")
+		c.createSecretValue()
 		follow(doc.sh[1])
+		files, err := filepath.Glob(filepath.Join(h.volumeDir(), "state.db*"))
+		require.NoError(c.t, err)
+		var database []byte
+		for _, file := range files {
+			content, err := os.ReadFile(file)
+			require.NoError(c.t, err)
+			database = append(database, content...)
+		}
+		assert.True(c.t, bytes.Contains(database, []byte("/registry/secrets/default/"+probeSecret)), "the database has the Secret")
+		assert.False(c.t, bytes.Contains(database, []byte(probeValue)), "the database has the Secret's value")
 		c.mark("later")
 		follow(doc.sh[2])
 		for _, worker := range c.workerNames() {
@@ -87,6 +99,7 @@ func (s *dockerSuite) testHosted(t *testing.T) {
 		}
 		h.awaitHeartbeats()
 		assert.Equal(c.t, []string{"saved"}, c.marks())
+		c.requireSecretValue()
 		c.requireLogsAndExec(pod)
 	})
 	c.scenario(t, "deleted claim", func() {

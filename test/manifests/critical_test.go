@@ -120,6 +120,8 @@ func TestControlPlane_KeepsItsCriticalSettings(t *testing.T) {
 				obj := controlPlane(namespace)
 				change.from(&obj.Spec.KThreesConfigSpec.ServerConfig)
 				require.NoError(t, env.Client.Create(context.Background(), obj))
+				obj.Status.SecretsEncryption = new(false)
+				require.NoError(t, env.Client.Status().Update(t.Context(), obj))
 
 				obj.Spec.KThreesConfigSpec.ServerConfig = bootstrapv1.ServerConfig{}
 				change.to(&obj.Spec.KThreesConfigSpec.ServerConfig)
@@ -157,6 +159,8 @@ func TestControlPlane_ProfileKeepsTheEncryption(t *testing.T) {
 			config := &obj.Spec.KThreesConfigSpec
 			config.Profile, config.ServerConfig.SecretsEncryption = c.from.profile, c.from.encrypt
 			require.NoError(t, env.Client.Create(context.Background(), obj))
+			obj.Status.SecretsEncryption = new(false)
+			require.NoError(t, env.Client.Status().Update(t.Context(), obj))
 			config = &obj.Spec.KThreesConfigSpec
 			config.Profile, config.ServerConfig.SecretsEncryption = c.to.profile, c.to.encrypt
 			config.ServerConfig.TLSSan = []string{"changed"}
@@ -187,6 +191,8 @@ func TestControlPlane_AcceptsChangesThatOnlyTheControllerCanJudge(t *testing.T) 
 	inherited := controlplanev1.KThreesControlPlaneStatus{InheritedNetwork: controlplanev1.InheritedNetwork{
 		ClusterCidr: []string{"10.244.0.0/16"}, ServiceCidr: []string{"10.96.0.0/12"},
 	}}
+	encrypted := controlplanev1.KThreesControlPlaneStatus{SecretsEncryption: new(true)}
+	const on, off = `{serverConfig: {secretsEncryption: true}}`, `{serverConfig: {secretsEncryption: false}}`
 	reported := func(reason string) controlplanev1.KThreesControlPlaneStatus {
 		return controlplanev1.KThreesControlPlaneStatus{Conditions: []metav1.Condition{{
 			Type: controlplanev1.SpecValidCondition, Status: metav1.ConditionFalse, Reason: reason, LastTransitionTime: metav1.Now(),
@@ -195,6 +201,7 @@ func TestControlPlane_AcceptsChangesThatOnlyTheControllerCanJudge(t *testing.T) 
 	for name, c := range map[string]struct {
 		from, to string
 		replicas int32
+		restores bool
 		status   controlplanev1.KThreesControlPlaneStatus
 		want     refusal
 	}{
@@ -205,8 +212,15 @@ func TestControlPlane_AcceptsChangesThatOnlyTheControllerCanJudge(t *testing.T) 
 		"change of a spec with a warning": {
 			from: `{}`, to: noPolicy, status: reported(controlplanev1.SettingsIgnoredReason), want: criticalRefusal("disableNetworkPolicy"),
 		},
-		"inherited range written out": {from: `{}`, to: pods, status: inherited},
-		"inherited range left out":    {from: pods, to: `{}`, status: inherited},
+		"recorded encryption written out": {from: `{}`, to: on, status: encrypted},
+		"recorded encryption left out":    {from: on, to: `{}`, status: encrypted},
+		"recorded encryption and profile": {from: `{}`, to: `{profile: cis}`, status: encrypted},
+		"recorded encryption denied":      {from: `{}`, to: off, status: encrypted, want: criticalRefusal("secretsEncryption")},
+		"unknown encryption written out":  {from: `{}`, to: on},
+		"unknown encryption changed":      {from: on, to: off, want: criticalRefusal("secretsEncryption")},
+		"encryption of a snapshot":        {from: on, to: off, status: encrypted, restores: true},
+		"inherited range written out":     {from: `{}`, to: pods, status: inherited},
+		"inherited range left out":        {from: pods, to: `{}`, status: inherited},
 		"default range instead of the inherited one": {
 			from: `{}`, to: `{serverConfig: {clusterCidr: [10.42.0.0/16]}}`, status: inherited, want: criticalRefusal("clusterCidr"),
 		},
@@ -224,6 +238,9 @@ func TestControlPlane_AcceptsChangesThatOnlyTheControllerCanJudge(t *testing.T) 
 		t.Run(name, func(t *testing.T) {
 			obj := controlPlane(namespace)
 			obj.Spec.Replicas = new(max(1, c.replicas))
+			if c.restores {
+				obj.Spec.Restore = controlplanev1.RestoreSpec{Snapshot: "/snapshot", RequestedAt: metav1.Now()}
+			}
 			require.NoError(t, yaml.UnmarshalStrict([]byte(c.from), &obj.Spec.KThreesConfigSpec))
 			require.NoError(t, env.Client.Create(t.Context(), obj))
 			obj.Status = c.status

@@ -62,7 +62,7 @@ var hostedUpdateCases = []struct {
 
 // readyWith returns the status of an initialized control plane whose servers run the versions, lowest first.
 func readyWith(versions ...string) *controlplanev1.KThreesHostedControlPlaneStatus {
-	status := &controlplanev1.KThreesHostedControlPlaneStatus{Version: versions[0]}
+	status := &controlplanev1.KThreesHostedControlPlaneStatus{Version: versions[0], SecretsEncryption: new(false)}
 	status.Initialization.ControlPlaneInitialized = new(true)
 	for _, version := range versions {
 		status.Versions = append(status.Versions, clusterv1.StatusVersion{Version: version, Replicas: 1})

@@ -135,7 +135,8 @@ type ServerConfig struct {
 	// +kubebuilder:validation:Enum=agent;cluster;pod;disabled
 	EgressSelectorMode string `json:"egressSelectorMode,omitempty"`
 
-	// secretsEncryption encrypts Secrets at rest (secrets-encryption). Immutable.
+	// secretsEncryption encrypts Secrets at rest (secrets-encryption). Immutable. In a control plane, it defaults to true for a new
+	// cluster, and then to the recorded value.
 	// +optional
 	SecretsEncryption *bool `json:"secretsEncryption,omitempty"`
 

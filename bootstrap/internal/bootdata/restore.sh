@@ -101,6 +101,12 @@ case $snapshot in
 *) download "$snapshot" ;;
 esac
 
+# With secrets-encryption, K3s generates a key if the snapshot has none. It never stores that key, so no other server could read a new Secret.
+if [ -e "$data/server/cred/encryption-config.json" ] && ! grep -q 'k8s:enc:[a-z]*:v[12]:' "$data/server/db/etcd/member/snap/db"; then
+	say "$snapshot is not encrypted. Restore a newer snapshot, or set secretsEncryption to false. Then delete this Machine" >&2
+	exit 1
+fi
+
 # A restored Node with this machine's name would keep its old provider ID. Delete it before the kubelet starts.
 kube() {
 	k3s kubectl --kubeconfig "$data/server/cred/admin.kubeconfig" --cache-dir=/dev/null --request-timeout=10s "$@" node "$node"

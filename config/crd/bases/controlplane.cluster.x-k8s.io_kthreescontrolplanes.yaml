@@ -3402,6 +3402,8 @@ spec:
                 maximum: 2147483647
                 minimum: -2147483648
                 type: integer
+              secretsEncryption:
+                type: boolean
               selector:
                 maxLength: 4096
                 minLength: 1
@@ -3693,18 +3695,25 @@ spec:
             new cluster
           rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
             && has(self.spec.kthreesConfigSpec.serverConfig.secretsEncryption)) ?
-            self.spec.kthreesConfigSpec.serverConfig.secretsEncryption : (has(self.spec)
-            && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.profile)))
+            self.spec.kthreesConfigSpec.serverConfig.secretsEncryption : ((has(self.spec)
+            && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.profile))
+            || ((has(self.status) && has(self.status.secretsEncryption)) && self.status.secretsEncryption)))
             == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
             && has(oldSelf.spec.kthreesConfigSpec.serverConfig.secretsEncryption))
-            ? oldSelf.spec.kthreesConfigSpec.serverConfig.secretsEncryption : (has(oldSelf.spec)
-            && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.profile)))
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.secretsEncryption : ((has(oldSelf.spec)
+            && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.profile))
+            || ((has(self.status) && has(self.status.secretsEncryption)) && self.status.secretsEncryption)))
             || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
             && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
             || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
             && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
             || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
-            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+            c.type == ''SpecValid'' && c.reason == ''Invalid'') || !(has(self.status)
+            && has(self.status.secretsEncryption)) && !((has(self.spec) && has(self.spec.kthreesConfigSpec)
+            && has(self.spec.kthreesConfigSpec.serverConfig) && has(self.spec.kthreesConfigSpec.serverConfig.secretsEncryption))
+            && (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.secretsEncryption)))
+            || (has(self.spec) && has(self.spec.restore))'
         - fieldPath: .spec.kthreesConfigSpec.serverConfig.secretsEncryptionProvider
           message: serverConfig.secretsEncryptionProvider is immutable, because K3s
             requires the same value on all servers. Restore the previous value, or
@@ -5893,8 +5902,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       secretsEncryption:
-                        description: secretsEncryption encrypts Secrets at rest (secrets-encryption).
-                          Immutable.
+                        description: |-
+                          secretsEncryption encrypts Secrets at rest (secrets-encryption). Immutable. In a control plane, it defaults to true for a new
+                          cluster, and then to the recorded value.
                         type: boolean
                       secretsEncryptionProvider:
                         description: secretsEncryptionProvider selects the cipher
@@ -6723,6 +6733,11 @@ spec:
                 maximum: 2147483647
                 minimum: -2147483648
                 type: integer
+              secretsEncryption:
+                description: |-
+                  secretsEncryption is true if the cluster's Secrets are encrypted at rest. It is the default of the field in serverConfig, and
+                  is unset until it is known.
+                type: boolean
               selector:
                 description: selector is the label selector for the control plane
                   Machines, in the string form that the scale subresource requires.
@@ -7037,18 +7052,25 @@ spec:
             new cluster
           rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
             && has(self.spec.kthreesConfigSpec.serverConfig.secretsEncryption)) ?
-            self.spec.kthreesConfigSpec.serverConfig.secretsEncryption : (has(self.spec)
-            && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.profile)))
+            self.spec.kthreesConfigSpec.serverConfig.secretsEncryption : ((has(self.spec)
+            && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.profile))
+            || ((has(self.status) && has(self.status.secretsEncryption)) && self.status.secretsEncryption)))
             == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
             && has(oldSelf.spec.kthreesConfigSpec.serverConfig.secretsEncryption))
-            ? oldSelf.spec.kthreesConfigSpec.serverConfig.secretsEncryption : (has(oldSelf.spec)
-            && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.profile)))
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.secretsEncryption : ((has(oldSelf.spec)
+            && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.profile))
+            || ((has(self.status) && has(self.status.secretsEncryption)) && self.status.secretsEncryption)))
             || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
             && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
             || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
             && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
             || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
-            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+            c.type == ''SpecValid'' && c.reason == ''Invalid'') || !(has(self.status)
+            && has(self.status.secretsEncryption)) && !((has(self.spec) && has(self.spec.kthreesConfigSpec)
+            && has(self.spec.kthreesConfigSpec.serverConfig) && has(self.spec.kthreesConfigSpec.serverConfig.secretsEncryption))
+            && (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.secretsEncryption)))
+            || (has(self.spec) && has(self.spec.restore))'
         - fieldPath: .spec.kthreesConfigSpec.serverConfig.secretsEncryptionProvider
           message: serverConfig.secretsEncryptionProvider is immutable, because K3s
             requires the same value on all servers. Restore the previous value, or

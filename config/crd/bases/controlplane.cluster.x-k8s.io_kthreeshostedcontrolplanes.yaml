@@ -1341,8 +1341,9 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   secretsEncryption:
-                    description: secretsEncryption encrypts Secrets at rest (secrets-encryption).
-                      Immutable.
+                    description: |-
+                      secretsEncryption encrypts Secrets at rest (secrets-encryption). Immutable. In a control plane, it defaults to true for a new
+                      cluster, and then to the recorded value.
                     type: boolean
                   secretsEncryptionProvider:
                     description: secretsEncryptionProvider selects the cipher (secrets-encryption-provider).
@@ -1698,6 +1699,11 @@ spec:
                 maximum: 2147483647
                 minimum: -2147483648
                 type: integer
+              secretsEncryption:
+                description: |-
+                  secretsEncryption is true if the cluster's Secrets are encrypted at rest. It is the default of the field in serverConfig, and
+                  is unset until a server has been ready.
+                type: boolean
               selector:
                 description: selector is the label selector for the servers' Pods,
                   in the string form that the scale subresource requires.
@@ -1933,10 +1939,14 @@ spec:
             the same value on all servers. Restore the previous value, or create a
             new cluster
           rule: '((has(self.spec) && has(self.spec.serverConfig) && has(self.spec.serverConfig.secretsEncryption))
-            ? self.spec.serverConfig.secretsEncryption : false) == ((has(oldSelf.spec)
-            && has(oldSelf.spec.serverConfig) && has(oldSelf.spec.serverConfig.secretsEncryption))
-            ? oldSelf.spec.serverConfig.secretsEncryption : false) || !(has(self.status)
-            && has(self.status.version))'
+            ? self.spec.serverConfig.secretsEncryption : ((has(self.status) && has(self.status.secretsEncryption))
+            && self.status.secretsEncryption)) == ((has(oldSelf.spec) && has(oldSelf.spec.serverConfig)
+            && has(oldSelf.spec.serverConfig.secretsEncryption)) ? oldSelf.spec.serverConfig.secretsEncryption
+            : ((has(self.status) && has(self.status.secretsEncryption)) && self.status.secretsEncryption))
+            || !(has(self.status) && has(self.status.version)) || !(has(self.status)
+            && has(self.status.secretsEncryption)) && !((has(self.spec) && has(self.spec.serverConfig)
+            && has(self.spec.serverConfig.secretsEncryption)) && (has(oldSelf.spec)
+            && has(oldSelf.spec.serverConfig) && has(oldSelf.spec.serverConfig.secretsEncryption)))'
         - fieldPath: .spec.serverConfig.secretsEncryptionProvider
           message: serverConfig.secretsEncryptionProvider is immutable, because K3s
             requires the same value on all servers. Restore the previous value, or

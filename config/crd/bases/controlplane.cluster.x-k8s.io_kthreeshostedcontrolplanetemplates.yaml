@@ -1378,8 +1378,9 @@ spec:
                             type: array
                             x-kubernetes-list-type: atomic
                           secretsEncryption:
-                            description: secretsEncryption encrypts Secrets at rest
-                              (secrets-encryption). Immutable.
+                            description: |-
+                              secretsEncryption encrypts Secrets at rest (secrets-encryption). Immutable. In a control plane, it defaults to true for a new
+                              cluster, and then to the recorded value.
                             type: boolean
                           secretsEncryptionProvider:
                             description: secretsEncryptionProvider selects the cipher

@@ -211,6 +211,11 @@ type KThreesControlPlaneStatus struct {
 	// +optional
 	InheritedNetwork InheritedNetwork `json:"inheritedNetwork,omitempty,omitzero"`
 
+	// secretsEncryption is true if the cluster's Secrets are encrypted at rest. It is the default of the field in serverConfig, and
+	// is unset until it is known.
+	// +optional
+	SecretsEncryption *bool `json:"secretsEncryption,omitempty"`
+
 	// token reports the age of the join tokens and the progress of their rotation.
 	// +optional
 	Token TokenStatus `json:"token,omitempty,omitzero"`

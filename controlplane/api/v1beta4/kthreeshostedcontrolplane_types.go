@@ -93,6 +93,11 @@ type KThreesHostedControlPlaneStatus struct {
 	// network settings that serverConfig leaves unset.
 	// +optional
 	InheritedNetwork InheritedNetwork `json:"inheritedNetwork,omitempty,omitzero"`
+
+	// secretsEncryption is true if the cluster's Secrets are encrypted at rest. It is the default of the field in serverConfig, and
+	// is unset until a server has been ready.
+	// +optional
+	SecretsEncryption *bool `json:"secretsEncryption,omitempty"`
 }
 
 // +kubebuilder:object:root=true

@@ -60,6 +60,7 @@ func saveRecord(ctx context.Context, s *scope, p *plan) (err error) {
 	annotations := map[string]string{}
 	maps.Copy(annotations, s.controlPlane.Annotations)
 	if !p.record.Time.IsZero() {
+		annotations[controlplanev1.SecretsEncryptionAnnotation] = s.encryption.Annotation()
 		if annotations[controlplanev1.InitializedAnnotation], err = p.record.Annotation(); err != nil {
 			return err
 		}

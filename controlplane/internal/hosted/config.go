@@ -41,7 +41,7 @@ type serverConfig struct {
 // readConfig reads the Secrets that the spec references, and checks everything that the CRD cannot. stored is the data of the
 // config Secret, or nil.
 func (r *Reconciler) readConfig(ctx context.Context, s *scope, stored map[string][]byte) error {
-	spec := s.k3sSpec()
+	spec := s.encryption.Apply(s.k3sSpec())
 	endpoint := k3s.EndpointOf(s.withEndpoint())
 	server, problem, err := rendered.ReadServer(ctx, s.cluster.Namespace, spec, endpoint, r.Client, r.APIReader)
 	if err != nil {
@@ -57,6 +57,12 @@ func (r *Reconciler) readConfig(ctx context.Context, s *scope, stored map[string
 	result := speccheck.Hosted{Spec: spec, Version: s.spec().Version, Endpoint: endpoint, Addresses: addresses}.Check(s.runningServers(stored))
 	c.problems = slices.Compact(append(c.problems, result.Errors...))
 	c.warnings = append(result.Warnings, clusternetwork.Differences(clusternetwork.OfCluster(s.cluster), spec)...)
+	if conflict := s.encryption.Conflict(s.spec().ServerConfig.SecretsEncryption); conflict != "" {
+		c.problems = append(c.problems, conflict)
+	}
+	if warning := s.encryption.Warning(s.spec().ServerConfig.SecretsEncryption); warning != "" {
+		c.warnings = append(c.warnings, warning)
+	}
 	s.config = c
 	return nil
 }

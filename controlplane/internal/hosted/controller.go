@@ -31,6 +31,7 @@ import (
 	"github.com/capk3s/capk3s/internal/cache/clusterindex"
 	"github.com/capk3s/capk3s/internal/hosted/hostedserver"
 	"github.com/capk3s/capk3s/internal/remote/isolation"
+	"github.com/capk3s/capk3s/internal/spec/encryption"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
@@ -94,6 +95,7 @@ type scope struct {
 	records *records.Store
 
 	credentials credentials.Result
+	encryption  encryption.Record
 	config      serverConfig
 
 	// servedUID is the UID of kube-system, as a server with the cluster's CAs returned it at the endpoint. It is empty if no such
@@ -221,11 +223,17 @@ func (r *Reconciler) reconcile(ctx context.Context, s *scope) (time.Duration, er
 	if err != nil {
 		return 0, err
 	}
+	if s.encryption, err = r.readEncryption(ctx, s, stored); err != nil {
+		return 0, err
+	}
 	if err := r.readConfig(ctx, s, stored); err != nil {
 		return 0, err
 	}
 	s.restrict(&r.PodOptions, stored)
 	credentialsErr := r.reconcileCredentials(ctx, s, stored)
+	if err := r.confirmEncryption(ctx, s, stored); err != nil {
+		return 0, err
+	}
 	s.config.warnings = append(s.config.warnings, s.releaseWarnings()...)
 	s.observe(ctx)
 	p := decide(s)

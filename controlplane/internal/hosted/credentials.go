@@ -13,7 +13,6 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/internal/backoff"
 	"github.com/capk3s/capk3s/internal/hosted/hostedserver"
-	"github.com/capk3s/capk3s/internal/spec/encryption"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/initialization"
@@ -91,7 +90,7 @@ func (r *Reconciler) reconcileCredentials(ctx context.Context, s *scope, stored 
 
 func (r *Reconciler) recovery(s *scope) *credentials.Recovery {
 	return &credentials.Recovery{
-		Keeper: r.keeper(s), Record: s.record, External: !s.usesSQLite(), Version: s.spec().Version, Encrypted: encryption.Enabled(s.k3sSpec()),
+		Keeper: r.keeper(s), Record: s.record, External: !s.usesSQLite(), Version: s.spec().Version, Encrypted: s.encryption.Enabled,
 		InUse: s.anyReady(),
 	}
 }

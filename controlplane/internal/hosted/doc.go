@@ -11,6 +11,6 @@
 //
 // From then on, the Pods themselves refuse an empty datastore, so that the guard holds while the operator is down.
 //
-// A reconcile reads (facts.go, credentials.go, config.go), plans with pure functions (initialization.go, plan.go), writes the
-// objects in services.go, objects.go and statefulset.go (act.go), and reports (status.go).
+// A reconcile reads (facts.go, credentials.go, encryption.go, config.go), plans with pure functions (initialization.go, plan.go),
+// writes the objects in services.go, objects.go and statefulset.go (act.go), and reports (status.go).
 package hosted

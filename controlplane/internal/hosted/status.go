@@ -76,6 +76,9 @@ func (r *Reconciler) report(s *scope, p *plan, actErr error) {
 	status.ExternalManagedControlPlane = new(true)
 	status.Selector = labels.Set(s.labels()).String()
 	status.InheritedNetwork = s.network()
+	if s.hasServed() {
+		status.SecretsEncryption = new(s.encryption.Enabled)
+	}
 	status.ObservedGeneration = s.controlPlane.Generation
 	s.reportServers(p)
 

@@ -18,6 +18,7 @@ import (
 	"github.com/capk3s/capk3s/bootstrap/rendered"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
 	"github.com/capk3s/capk3s/internal/spec/clusternetwork"
+	"github.com/capk3s/capk3s/internal/spec/encryption"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -32,6 +33,9 @@ type Writer struct {
 
 	// SnapshotDefaults is the folder and the retention in the bucket that [Writer.Create] gives a server.
 	SnapshotDefaults k3s.SnapshotDefaults
+
+	// Encryption is the default that [Writer.Create] writes into a server's KThreesConfig.
+	Encryption encryption.Record
 
 	// Written is called after a Machine is created, deleted or given a new version, with the resourceVersion of that write.
 	Written func(resourceVersion string)
@@ -56,11 +60,12 @@ func (w *Writer) Create(ctx context.Context, c *Creation, name string, network c
 		return err
 	}
 	config := w.Config(c, name, network)
+	config.Spec = *w.Encryption.Apply(&config.Spec)
 	w.SnapshotDefaults.Annotate(config)
 	if err := w.Client.Create(ctx, config, client.FieldOwner(fieldManager)); err != nil {
 		return fmt.Errorf("creating KThreesConfig %s: %w", name, err)
 	}
-	if !rendered.Equal(&config.Spec, &w.ControlPlane.Spec.KThreesConfigSpec, w.ControlPlane.Spec.Version) {
+	if !rendered.Equal(&config.Spec, w.Encryption.Apply(&w.ControlPlane.Spec.KThreesConfigSpec), w.ControlPlane.Spec.Version) {
 		return errors.New("an admission policy modifies the spec of new KThreesConfigs, which would cause an endless rollout: " +
 			"apply the policy to the KThreesControlPlane instead")
 	}

@@ -1,6 +1,6 @@
-// Package records stores the state that a control plane must not lose: its initialization, its known snapshots and their folder,
-// its pending remediation, its token rotation and its in-place update. Each of these records is an annotation on the control plane and
-// is backed up in a Secret, because kubectl replace can remove annotations or revert them to old values.
+// Package records stores the state that a control plane must not lose: its initialization, its secrets encryption, its known snapshots
+// and their folder, its pending remediation, its token rotation and its in-place update. Each of these records is an annotation on the
+// control plane and is backed up in a Secret, because kubectl replace can remove annotations or revert them to old values.
 //
 // All readers use the annotations. [Store.Load] repairs them in memory at the start of a reconcile, and [Store.Save] writes both
 // copies before the reconcile makes any other change. Both copies carry a revision number that shows which one is newer.
@@ -35,6 +35,7 @@ type kind struct {
 
 var kinds = []kind{
 	{annotation: controlplanev1.InitializedAnnotation, key: "initialization", compare: initialization.Compare},
+	{annotation: controlplanev1.SecretsEncryptionAnnotation, key: "secrets-encryption", compare: comparePresence},
 	{annotation: controlplanev1.SnapshotsAnnotation, key: "snapshots"},
 	{annotation: controlplanev1.SnapshotFolderAnnotation, key: "snapshot-folder", compare: comparePresence},
 	{annotation: controlplanev1.EmptiedAnnotation, key: "emptied"},

@@ -28,6 +28,7 @@ type Checks struct {
 	SpecAccepted              *refusal.Error
 	NoRecentCreateFailure     *refusal.Error
 	TopologyVersionSettled    *refusal.Error
+	SnapshotFitsEncryption    *refusal.Error
 
 	// These checks apply to the deletion of working servers.
 	SpecFitsServers   *refusal.Error
@@ -61,7 +62,7 @@ func (in *Input) checkStart() []*refusal.Error {
 	return failed(
 		c.TokenExists, c.CertificatesAvailable, c.EndpointKnown, c.InfrastructureProvisioned, c.TemplateExists, in.specRenders(),
 		c.NoRecentCreateFailure, c.TopologyVersionSettled, in.Catalog.CheckRequest(), in.Catalog.CheckCAs(in.Certificates),
-		in.tokenOpensSnapshot(), in.snapshotSurvivesCleanup(),
+		in.tokenOpensSnapshot(), c.SnapshotFitsEncryption, in.snapshotSurvivesCleanup(),
 	)
 }
 
@@ -82,14 +83,14 @@ func (in *Input) checkDiscard() []*refusal.Error {
 // checkCreation returns the failed checks that prevent the creation of the restored server.
 func (in *Input) checkCreation() []*refusal.Error {
 	c := &in.Checks
-	return failed(c.TokenAvailable, c.CertificatesAvailable, c.TemplateExists, c.NoRecentCreateFailure, in.tokenOpensSnapshot())
+	return failed(c.TokenAvailable, c.CertificatesAvailable, c.TemplateExists, c.NoRecentCreateFailure, in.tokenOpensSnapshot(), c.SnapshotFitsEncryption)
 }
 
 // checkSuccessor returns the failed checks that would prevent the creation of the final server after a trial. That server needs the
 // snapshot's token, not the datastore's.
 func (in *Input) checkSuccessor() []*refusal.Error {
 	c := &in.Checks
-	return failed(c.TokenExists, c.CertificatesAvailable, c.TemplateExists, in.specRenders(), c.BootstrapDataFits)
+	return failed(c.TokenExists, c.CertificatesAvailable, c.TemplateExists, in.specRenders(), c.BootstrapDataFits, c.SnapshotFitsEncryption)
 }
 
 // checkCleanup returns the failed checks that prevent the cleanup.

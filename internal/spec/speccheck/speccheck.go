@@ -14,6 +14,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/rendered"
 	"github.com/capk3s/capk3s/internal/spec/clusternetwork"
+	"github.com/capk3s/capk3s/internal/spec/encryption"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -31,6 +32,12 @@ type Input struct {
 
 	// Network holds the network settings that the servers inherited from the Cluster.
 	Network clusternetwork.Network
+
+	// Encryption is the cluster's default for secretsEncryption.
+	Encryption encryption.Record
+
+	// Restores is true if a restore is about to replace the servers. Its snapshot may be from before they encrypted their Secrets.
+	Restores bool
 
 	// Servers lists the servers that have joined the cluster, oldest first.
 	Servers []Server
@@ -146,6 +153,9 @@ func (in Input) conflict() (message string, certain bool) {
 	spec := in.effectiveSpec()
 	for _, server := range slices.Backward(in.Servers) {
 		running := in.specOf(server)
+		if in.Restores && !encryption.OfServer(spec).Enabled {
+			running.ServerConfig.SecretsEncryption = new(false)
+		}
 		key, found := k3s.ConflictingKey(running, spec)
 		if !found {
 			return "", false
@@ -175,7 +185,7 @@ func DatastoreChanged(in Input) bool {
 }
 
 func (in Input) effectiveSpec() *bootstrapv1.KThreesConfigSpec {
-	return clusternetwork.Apply(in.Network, in.DropIns.Resolve(in.Spec))
+	return clusternetwork.Apply(in.Network, in.Encryption.Apply(in.DropIns.Resolve(in.Spec)))
 }
 
 func (in Input) specOf(server Server) *bootstrapv1.KThreesConfigSpec {

@@ -282,9 +282,9 @@ func create(ctx context.Context, m *target.Management, object *unstructured.Unst
 	return nil
 }
 
-// restoreRecords copies the annotations that record the initialization, the snapshots, the token rotation and the in-place update
-// from the backup to an existing control plane, unless they are already set. A control plane that was recreated from Git lacks them.
-// A hosted control plane may also lack the endpoint that the operator chose, so that is copied too.
+// restoreRecords copies the annotations that record the initialization, the encryption, the snapshots, the token rotation and the
+// in-place update from the backup to an existing control plane, unless they are already set. A control plane that was recreated from
+// Git lacks them. A hosted control plane may also lack the endpoint that the operator chose, so that is copied too.
 func restoreRecords(ctx context.Context, m *target.Management, object *unstructured.Unstructured) error {
 	kind, _ := target.FindKind(object.GetKind())
 	s := &target.Scope{Client: m}
@@ -298,7 +298,7 @@ func restoreRecords(ctx context.Context, m *target.Management, object *unstructu
 	cp := s.Fields()
 	names := []string{
 		controlplanev1.InitializedAnnotation, controlplanev1.SnapshotsAnnotation, controlplanev1.SnapshotFolderAnnotation, controlplanev1.EmptiedAnnotation,
-		controlplanev1.TokenRotationAnnotation,
+		controlplanev1.TokenRotationAnnotation, controlplanev1.SecretsEncryptionAnnotation,
 	}
 	// The operator removes the record of an update that has ended. If the control plane has kept its records, do not revive it.
 	if !metav1.HasAnnotation(*cp.Meta, controlplanev1.RecordsRevisionAnnotation) {

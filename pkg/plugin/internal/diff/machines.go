@@ -20,8 +20,10 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/input/manifest"
+	"github.com/capk3s/capk3s/internal/spec/encryption"
 	"github.com/capk3s/capk3s/internal/spec/speccheck"
 	"github.com/capk3s/capk3s/pkg/conversion"
+	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/outdated"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 )
@@ -104,10 +106,12 @@ func (c *comparison) checkServerSpec(ctx context.Context, spec *controlplanev1.K
 	} else if err != nil {
 		return nil, err
 	}
+	encrypted, _ := encryption.RecordOf(c.KThrees())
+	changed := &controlplanev1.KThreesControlPlane{ObjectMeta: c.KThrees().ObjectMeta, Spec: *spec}
 	result := speccheck.Check(speccheck.Input{
 		Spec: &spec.KThreesConfigSpec, Version: spec.Version, Cluster: c.Cluster, Network: c.KThrees().Status.InheritedNetwork,
 		Servers: speccheck.JoinedServers(machines, configs), DropIns: dropIns, TemplateKind: spec.MachineTemplate.Spec.InfrastructureRef.Kind,
-		Replicas: ptr.Deref(spec.Replicas, 1),
+		Replicas: ptr.Deref(spec.Replicas, 1), Encryption: encrypted, Restores: initialization.RequestedRestore(changed) != nil,
 	})
 	if len(result.Errors) > 0 {
 		return nil, fmt.Errorf("the operator would reject the change to %s %s: %s", controlPlaneKind.Kind, c.KThrees().Name, strings.Join(result.Errors, "; "))

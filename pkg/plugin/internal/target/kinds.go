@@ -16,6 +16,7 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/hosted/hostedserver"
 	"github.com/capk3s/capk3s/internal/spec/clusternetwork"
+	"github.com/capk3s/capk3s/internal/spec/encryption"
 	"github.com/capk3s/capk3s/internal/spec/speccheck"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -133,7 +134,7 @@ func (c WithMachines) Record() (*initialization.Record, error) {
 
 // ServerSpec implements [ControlPlane].
 func (c WithMachines) ServerSpec() *bootstrapv1.KThreesConfigSpec {
-	return clusternetwork.Apply(c.Object.Status.InheritedNetwork, &c.Object.Spec.KThreesConfigSpec)
+	return clusternetwork.Apply(c.Object.Status.InheritedNetwork, encryption.ApplyRecord(c.Object, &c.Object.Spec.KThreesConfigSpec))
 }
 
 // ExtraSecrets implements [ControlPlane].
@@ -180,7 +181,7 @@ func (c withPods) Record() (*initialization.Record, error) { return initializati
 
 // ServerSpec implements [ControlPlane].
 func (c withPods) ServerSpec() *bootstrapv1.KThreesConfigSpec {
-	return speccheck.HostedSpec(&c.object.Spec, c.object.Status.InheritedNetwork)
+	return encryption.ApplyRecord(c.object, speccheck.HostedSpec(&c.object.Spec, c.object.Status.InheritedNetwork))
 }
 
 // ExtraSecrets implements [ControlPlane].

@@ -292,6 +292,12 @@ func (r *run) checkWorkersAgainst(version string) error {
 // With it and an unencrypted snapshot, each server would generate a key of its own.
 func (r *run) adoptEncryption(ctx context.Context) error {
 	b := r.blueprint
+	// The first server is rendered from the spec alone.
+	if record, _ := encryption.RecordOf(b.controlPlane); record.Enabled && encryption.Setting(b.serverSpec()) == nil {
+		if err := b.setServerConfig("secretsEncryption", true); err != nil {
+			return err
+		}
+	}
 	enabled := encryption.Enabled(b.serverSpec())
 	if r.source.content == nil {
 		if enabled && r.source.savedAt().Before(writtenAt(b.file)) {

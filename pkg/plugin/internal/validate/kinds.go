@@ -15,6 +15,7 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/spec/clusternetwork"
 	"github.com/capk3s/capk3s/internal/spec/componentflags"
+	"github.com/capk3s/capk3s/internal/spec/encryption"
 	"github.com/capk3s/capk3s/internal/spec/machinename"
 	"github.com/capk3s/capk3s/internal/spec/speccheck"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -47,7 +48,7 @@ func (o *object) checkServer(ctx context.Context, spec *bootstrapv1.KThreesConfi
 	result := o.inVersion(u.version, func(version string) speccheck.Result {
 		return speccheck.Check(speccheck.Input{
 			Spec: spec, Version: version, Cluster: &u.cluster, Network: clusternetwork.OfCluster(&u.cluster), DropIns: dropIns, TemplateKind: u.templateKind,
-			Replicas: u.replicas,
+			Replicas: u.replicas, Encryption: encryption.Record{Enabled: true},
 		})
 	})
 	if !k3s.UsesDatastore(spec) {
@@ -64,7 +65,7 @@ func (o *object) checkHosted(ctx context.Context, u use) error {
 		return err
 	}
 	network := clusternetwork.OfCluster(&u.cluster)
-	spec := speccheck.HostedSpec(hosted, network)
+	spec := encryption.Record{Enabled: true}.Apply(speccheck.HostedSpec(hosted, network))
 	files, server, err := o.readSecrets(ctx, spec)
 	if err != nil {
 		return err
