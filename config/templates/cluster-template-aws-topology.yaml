@@ -42,7 +42,7 @@ spec:
       value: ${AWS_AMI_ID/${AWS_AMI_ID:=-}/${_UNSET_/#${AWS_AMI_ID/${AWS_AMI_ID#["']}/}/|-}}
         ${AWS_AMI_ID}
     - name: skipSecretsManager
-      value: ${AWS_SKIP_SECRETS_MANAGER:=true}
+      value: ${AWS_SKIP_SECRETS_MANAGER:=false}
     - name: controlPlaneDiskGiB
       value: ${AWS_CONTROL_PLANE_DISK_GIB:=40}
     - name: workerMachineType

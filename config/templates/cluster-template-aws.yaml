@@ -68,6 +68,7 @@ spec:
     agentConfig:
       cloudProvider: external
       # The cloud controller manager looks up Nodes by their full DNS name, but many images set a short host name.
+      # The expression also makes the bootstrap data a Jinja template. image-builder's datasource for Secrets Manager accepts nothing else.
       nodeName: "{{ ds.meta_data.local_hostname }}"
     files:
     # K3s installs the cloud controller manager. It sets the provider ids, and removes the taint from the Nodes.
@@ -106,8 +107,9 @@ spec:
         id: ${AWS_AMI_ID/${AWS_AMI_ID:=-}/${_UNSET_/#${AWS_AMI_ID/${AWS_AMI_ID#["']}/}/|-}} # The provider selects images by Kubernetes version, and has none for K3s versions.
           ${AWS_AMI_ID}
       cloudInit:
-        # If false, the bootstrap data is delivered through AWS Secrets Manager, which needs the AWS CLI in the image.
-        insecureSkipSecretsManager: ${AWS_SKIP_SECRETS_MANAGER:=true}
+        # AWS Secrets Manager needs the AWS CLI and image-builder's changes to cloud-init in the image. If true, the token and the CA keys
+        # are in the user data, which ec2:DescribeInstanceAttribute reveals.
+        insecureSkipSecretsManager: ${AWS_SKIP_SECRETS_MANAGER:=false}
       uncompressedUserData: false
       instanceMetadataOptions: # These options block pods from reading the bootstrap data, which contains secrets.
         httpTokens: required
@@ -153,8 +155,9 @@ spec:
         id: ${AWS_AMI_ID/${AWS_AMI_ID:=-}/${_UNSET_/#${AWS_AMI_ID/${AWS_AMI_ID#["']}/}/|-}} # The provider selects images by Kubernetes version, and has none for K3s versions.
           ${AWS_AMI_ID}
       cloudInit:
-        # If false, the bootstrap data is delivered through AWS Secrets Manager, which needs the AWS CLI in the image.
-        insecureSkipSecretsManager: ${AWS_SKIP_SECRETS_MANAGER:=true}
+        # AWS Secrets Manager needs the AWS CLI and image-builder's changes to cloud-init in the image. If true, the token and the CA keys
+        # are in the user data, which ec2:DescribeInstanceAttribute reveals.
+        insecureSkipSecretsManager: ${AWS_SKIP_SECRETS_MANAGER:=false}
       uncompressedUserData: false
       instanceMetadataOptions: # These options block pods from reading the bootstrap data, which contains secrets.
         httpTokens: required
@@ -172,6 +175,7 @@ spec:
       agentConfig:
         cloudProvider: external
         # The cloud controller manager looks up Nodes by their full DNS name, but many images set a short host name.
+        # The expression also makes the bootstrap data a Jinja template. image-builder's datasource for Secrets Manager accepts nothing else.
         nodeName: "{{ ds.meta_data.local_hostname }}"
 ---
 apiVersion: cluster.x-k8s.io/v1beta2

@@ -20,7 +20,7 @@ spec:
       templateRef:
         apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
         kind: AWSMachineTemplate
-        name: k3s-aws-control-plane
+        name: k3s-aws-control-plane-v2
     healthCheck:
       checks: &checks
         nodeStartupTimeoutSeconds: 1800
@@ -39,7 +39,7 @@ spec:
         templateRef:
           apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
           kind: AWSMachineTemplate
-          name: k3s-aws-worker
+          name: k3s-aws-worker-v2
       healthCheck:
         checks: *checks
         remediation:
@@ -75,7 +75,7 @@ spec:
     schema:
       openAPIV3Schema:
         type: boolean
-        default: true
+        default: false
   - name: controlPlaneDiskGiB
     required: true
     schema:
@@ -303,6 +303,7 @@ spec:
         agentConfig:
           cloudProvider: external
           # The cloud controller manager looks up Nodes by their full DNS name, but many images set a short host name.
+          # The expression also makes the bootstrap data a Jinja template. image-builder's datasource for Secrets Manager accepts nothing else.
           nodeName: "{{ ds.meta_data.local_hostname }}"
         files:
         # K3s installs the cloud controller manager. It sets the provider ids, and removes the taint from the Nodes.
@@ -328,7 +329,7 @@ spec:
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 kind: AWSMachineTemplate
 metadata:
-  name: k3s-aws-control-plane
+  name: k3s-aws-control-plane-v2
 spec:
   template:
     spec:
@@ -338,8 +339,9 @@ spec:
       ami:
         id: ami-0123456789abcdef0 # The provider selects images by Kubernetes version, and has none for K3s versions.
       cloudInit:
-        # If false, the bootstrap data is delivered through AWS Secrets Manager, which needs the AWS CLI in the image.
-        insecureSkipSecretsManager: true
+        # AWS Secrets Manager needs the AWS CLI and image-builder's changes to cloud-init in the image. If true, the token and the CA keys
+        # are in the user data, which ec2:DescribeInstanceAttribute reveals.
+        insecureSkipSecretsManager: false
       uncompressedUserData: false
       instanceMetadataOptions: # These options block pods from reading the bootstrap data, which contains secrets.
         httpTokens: required
@@ -357,12 +359,13 @@ spec:
       agentConfig:
         cloudProvider: external
         # The cloud controller manager looks up Nodes by their full DNS name, but many images set a short host name.
+        # The expression also makes the bootstrap data a Jinja template. image-builder's datasource for Secrets Manager accepts nothing else.
         nodeName: "{{ ds.meta_data.local_hostname }}"
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 kind: AWSMachineTemplate
 metadata:
-  name: k3s-aws-worker
+  name: k3s-aws-worker-v2
 spec:
   template:
     spec:
@@ -372,8 +375,9 @@ spec:
       ami:
         id: ami-0123456789abcdef0 # The provider selects images by Kubernetes version, and has none for K3s versions.
       cloudInit:
-        # If false, the bootstrap data is delivered through AWS Secrets Manager, which needs the AWS CLI in the image.
-        insecureSkipSecretsManager: true
+        # AWS Secrets Manager needs the AWS CLI and image-builder's changes to cloud-init in the image. If true, the token and the CA keys
+        # are in the user data, which ec2:DescribeInstanceAttribute reveals.
+        insecureSkipSecretsManager: false
       uncompressedUserData: false
       instanceMetadataOptions: # These options block pods from reading the bootstrap data, which contains secrets.
         httpTokens: required

@@ -24,8 +24,9 @@ machine:
     ami:
       id: ${AWS_AMI_ID} # The provider selects images by Kubernetes version, and has none for K3s versions.
     cloudInit:
-      # If false, the bootstrap data is delivered through AWS Secrets Manager, which needs the AWS CLI in the image.
-      insecureSkipSecretsManager: ${AWS_SKIP_SECRETS_MANAGER:=true}
+      # AWS Secrets Manager needs the AWS CLI and image-builder's changes to cloud-init in the image. If true, the token and the CA keys
+      # are in the user data, which ec2:DescribeInstanceAttribute reveals.
+      insecureSkipSecretsManager: ${AWS_SKIP_SECRETS_MANAGER:=false}
     uncompressedUserData: false
     instanceMetadataOptions: # These options block pods from reading the bootstrap data, which contains secrets.
       httpTokens: required
@@ -39,6 +40,7 @@ serverConfig:
 agentConfig:
   cloudProvider: external
   # The cloud controller manager looks up Nodes by their full DNS name, but many images set a short host name.
+  # The expression also makes the bootstrap data a Jinja template. image-builder's datasource for Secrets Manager accepts nothing else.
   nodeName: "{{ ds.meta_data.local_hostname }}"
 cloudController:
   repo: https://kubernetes.github.io/cloud-provider-aws
@@ -49,6 +51,8 @@ cloudController:
     args: [--v=2, --cloud-provider=aws, --configure-cloud-routes=false]
     nodeSelector:
       node-role.kubernetes.io/control-plane: "true"
+class:
+  revisions: {machines: 2}
 examples:
   AWS_REGION: eu-central-1
   AWS_AMI_ID: ami-0123456789abcdef0
