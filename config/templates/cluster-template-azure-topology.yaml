@@ -14,6 +14,8 @@ apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
   name: "${CLUSTER_NAME}"
+  labels:
+    addons: "${CLUSTER_NAME}" # The ClusterResourceSet selects this label.
 spec:
   clusterNetwork:
     pods:
@@ -60,3 +62,47 @@ spec:
         ${AZURE_WORKER_MACHINE_TYPE:=Standard_D2s_v3}
     - name: workerDiskGiB
       value: ${AZURE_WORKER_DISK_GIB:=64}
+---
+# Cluster API copies the cloud controller manager's credentials to the workload cluster, so they are in no machine's user data.
+apiVersion: addons.cluster.x-k8s.io/v1beta2
+kind: ClusterResourceSet
+metadata:
+  name: ${CLUSTER_NAME}-addons
+spec:
+  strategy: Reconcile
+  clusterSelector:
+    matchLabels:
+      addons: "${CLUSTER_NAME}"
+  resources:
+  - kind: Secret
+    name: ${CLUSTER_NAME}-addons
+---
+apiVersion: v1
+kind: Secret
+metadata:
+  name: ${CLUSTER_NAME}-addons
+type: addons.cluster.x-k8s.io/resource-set
+stringData:
+  addons.yaml: |
+    apiVersion: v1
+    kind: Secret
+    metadata: {name: azure-cloud-provider, namespace: kube-system}
+    type: Opaque
+    stringData:
+      cloud-config: |
+        cloud: AzurePublicCloud
+        tenantId: "${AZURE_TENANT_ID}"
+        subscriptionId: "${AZURE_SUBSCRIPTION_ID}"
+        aadClientId: "${AZURE_CCM_CLIENT_ID}"
+        aadClientSecret: "${AZURE_CCM_CLIENT_SECRET}"
+        location: "${AZURE_LOCATION}"
+        resourceGroup: "${CLUSTER_NAME}"
+        vnetName: "${CLUSTER_NAME}-vnet"
+        subnetName: node
+        securityGroupName: "${CLUSTER_NAME}-node-nsg"
+        routeTableName: "${CLUSTER_NAME}-node-routetable"
+        loadBalancerSku: Standard
+        maximumLoadBalancerRuleCount: 250
+        vmType: vmss
+        enableVmssFlexNodes: true
+        useInstanceMetadata: true

@@ -14,6 +14,8 @@ apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
   name: "${CLUSTER_NAME}"
+  labels:
+    addons: "${CLUSTER_NAME}" # The ClusterResourceSet selects this label.
 spec:
   clusterNetwork:
     pods:
@@ -101,15 +103,11 @@ spec:
               imageTag: v1.36.0
               allocateNodeCidrs: "false" # K3s gives the Nodes their pod ranges, and flannel has the routes.
               configureCloudRoutes: "false"
+              cloudConfig: "" # Without a file, and with reloading, it reads the Secret.
+              cloudConfigSecretName: azure-cloud-provider
+              enableDynamicReloading: "true"
               nodeSelector:
                 node-role.kubernetes.io/control-plane: "true"
-    # The configuration of the cloud controller manager. The infrastructure provider creates such a Secret for each
-    # AzureMachineTemplate, and names it after the template.
-    - path: /etc/kubernetes/azure.json
-      contentFrom:
-        secret:
-          name: ${CLUSTER_NAME}-control-plane-azure-json
-          key: control-plane-azure.json
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: AzureMachineTemplate
@@ -221,3 +219,47 @@ spec:
   remediation:
     triggerIf:
       unhealthyLessThanOrEqualTo: 50%
+---
+# Cluster API copies the cloud controller manager's credentials to the workload cluster, so they are in no machine's user data.
+apiVersion: addons.cluster.x-k8s.io/v1beta2
+kind: ClusterResourceSet
+metadata:
+  name: ${CLUSTER_NAME}-addons
+spec:
+  strategy: Reconcile
+  clusterSelector:
+    matchLabels:
+      addons: "${CLUSTER_NAME}"
+  resources:
+  - kind: Secret
+    name: ${CLUSTER_NAME}-addons
+---
+apiVersion: v1
+kind: Secret
+metadata:
+  name: ${CLUSTER_NAME}-addons
+type: addons.cluster.x-k8s.io/resource-set
+stringData:
+  addons.yaml: |
+    apiVersion: v1
+    kind: Secret
+    metadata: {name: azure-cloud-provider, namespace: kube-system}
+    type: Opaque
+    stringData:
+      cloud-config: |
+        cloud: AzurePublicCloud
+        tenantId: "${AZURE_TENANT_ID}"
+        subscriptionId: "${AZURE_SUBSCRIPTION_ID}"
+        aadClientId: "${AZURE_CCM_CLIENT_ID}"
+        aadClientSecret: "${AZURE_CCM_CLIENT_SECRET}"
+        location: "${AZURE_LOCATION}"
+        resourceGroup: "${CLUSTER_NAME}"
+        vnetName: "${CLUSTER_NAME}-vnet"
+        subnetName: "${CLUSTER_NAME}-node"
+        securityGroupName: "${CLUSTER_NAME}-node-nsg"
+        routeTableName: "${CLUSTER_NAME}-node-routetable"
+        loadBalancerSku: Standard
+        maximumLoadBalancerRuleCount: 250
+        vmType: vmss
+        enableVmssFlexNodes: true
+        useInstanceMetadata: true

@@ -18,6 +18,8 @@ apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
   name: "${CLUSTER_NAME}"
+  labels:
+    addons: "${CLUSTER_NAME}" # The ClusterResourceSet selects this label.
 spec:
   clusterNetwork:
     pods:
@@ -80,3 +82,31 @@ spec:
     - name: workerDiskSize
       value: ${NUTANIX_WORKER_DISK_SIZE/${NUTANIX_WORKER_DISK_SIZE:=-}/${_UNSET_/#${NUTANIX_WORKER_DISK_SIZE/${NUTANIX_WORKER_DISK_SIZE#["']}/}/|-}}
         ${NUTANIX_WORKER_DISK_SIZE:=40Gi}
+---
+# Cluster API copies the cloud controller manager's credentials to the workload cluster, so they are in no machine's user data.
+apiVersion: addons.cluster.x-k8s.io/v1beta2
+kind: ClusterResourceSet
+metadata:
+  name: ${CLUSTER_NAME}-addons
+spec:
+  strategy: Reconcile
+  clusterSelector:
+    matchLabels:
+      addons: "${CLUSTER_NAME}"
+  resources:
+  - kind: Secret
+    name: ${CLUSTER_NAME}-addons
+---
+apiVersion: v1
+kind: Secret
+metadata:
+  name: ${CLUSTER_NAME}-addons
+type: addons.cluster.x-k8s.io/resource-set
+stringData:
+  addons.yaml: |
+    apiVersion: v1
+    kind: Secret
+    metadata: {name: nutanix-creds, namespace: kube-system}
+    type: Opaque
+    data:
+      credentials: "${NUTANIX_CCM_CREDENTIALS_B64}"

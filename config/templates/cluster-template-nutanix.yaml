@@ -16,6 +16,8 @@ apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
   name: "${CLUSTER_NAME}"
+  labels:
+    addons: "${CLUSTER_NAME}" # The ClusterResourceSet selects this label.
 spec:
   clusterNetwork:
     pods:
@@ -145,17 +147,6 @@ spec:
             secretName: nutanix-creds
             nodeSelector:
               node-role.kubernetes.io/control-plane: "true"
-    - path: "/etc/cloud-controller-manager/credentials"
-      contentFrom:
-        secret:
-          name: ${CLUSTER_NAME}-cloud
-          key: credentials
-    postK3sCommands:
-    # The cloud controller manager reads its credentials from a Secret.
-    - >-
-      until k3s kubectl create secret generic nutanix-creds --namespace kube-system
-      --from-file /etc/cloud-controller-manager --dry-run=client --output yaml |
-      k3s kubectl apply --server-side --filename -; do sleep 5; done
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: NutanixMachineTemplate
@@ -279,3 +270,31 @@ spec:
   remediation:
     triggerIf:
       unhealthyLessThanOrEqualTo: 50%
+---
+# Cluster API copies the cloud controller manager's credentials to the workload cluster, so they are in no machine's user data.
+apiVersion: addons.cluster.x-k8s.io/v1beta2
+kind: ClusterResourceSet
+metadata:
+  name: ${CLUSTER_NAME}-addons
+spec:
+  strategy: Reconcile
+  clusterSelector:
+    matchLabels:
+      addons: "${CLUSTER_NAME}"
+  resources:
+  - kind: Secret
+    name: ${CLUSTER_NAME}-addons
+---
+apiVersion: v1
+kind: Secret
+metadata:
+  name: ${CLUSTER_NAME}-addons
+type: addons.cluster.x-k8s.io/resource-set
+stringData:
+  addons.yaml: |
+    apiVersion: v1
+    kind: Secret
+    metadata: {name: nutanix-creds, namespace: kube-system}
+    type: Opaque
+    data:
+      credentials: "${NUTANIX_CCM_CREDENTIALS_B64}"

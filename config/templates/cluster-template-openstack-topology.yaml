@@ -15,6 +15,8 @@ apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
   name: "${CLUSTER_NAME}"
+  labels:
+    addons: "${CLUSTER_NAME}" # The ClusterResourceSet selects this label.
 spec:
   clusterNetwork:
     pods:
@@ -59,3 +61,39 @@ spec:
     - name: workerMachineFlavor
       value: ${OPENSTACK_WORKER_MACHINE_FLAVOR/${OPENSTACK_WORKER_MACHINE_FLAVOR:=-}/${_UNSET_/#${OPENSTACK_WORKER_MACHINE_FLAVOR/${OPENSTACK_WORKER_MACHINE_FLAVOR#["']}/}/|-}}
         ${OPENSTACK_WORKER_MACHINE_FLAVOR}
+---
+# Cluster API copies the cloud controller manager's credentials to the workload cluster, so they are in no machine's user data.
+apiVersion: addons.cluster.x-k8s.io/v1beta2
+kind: ClusterResourceSet
+metadata:
+  name: ${CLUSTER_NAME}-addons
+spec:
+  strategy: Reconcile
+  clusterSelector:
+    matchLabels:
+      addons: "${CLUSTER_NAME}"
+  resources:
+  - kind: Secret
+    name: ${CLUSTER_NAME}-addons
+---
+apiVersion: v1
+kind: Secret
+metadata:
+  name: ${CLUSTER_NAME}-addons
+type: addons.cluster.x-k8s.io/resource-set
+stringData:
+  addons.yaml: |
+    apiVersion: v1
+    kind: Secret
+    metadata: {name: cloud-config, namespace: kube-system}
+    type: Opaque
+    data:
+      clouds.yaml: "${OPENSTACK_CCM_CLOUDS_YAML_B64}"
+    stringData:
+      cloud.conf: |
+        [Global]
+        use-clouds = true
+        clouds-file = /etc/config/clouds.yaml
+        cloud = ${OPENSTACK_CLOUD}
+        [LoadBalancer]
+        floating-network-id = ${OPENSTACK_EXTERNAL_NETWORK_ID}

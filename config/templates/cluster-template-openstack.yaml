@@ -14,6 +14,8 @@ apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
   name: "${CLUSTER_NAME}"
+  labels:
+    addons: "${CLUSTER_NAME}" # The ClusterResourceSet selects this label.
 spec:
   clusterNetwork:
     pods:
@@ -128,25 +130,6 @@ spec:
             secret:
               create: false
               name: cloud-config
-    - path: "/etc/cloud-controller-manager/clouds.yaml"
-      contentFrom:
-        secret:
-          name: ${CLUSTER_NAME}-cloud
-          key: clouds.yaml
-    - path: "/etc/cloud-controller-manager/cloud.conf"
-      content: |
-        [Global]
-        use-clouds = true
-        clouds-file = /etc/config/clouds.yaml
-        cloud = ${OPENSTACK_CLOUD}
-        [LoadBalancer]
-        floating-network-id = ${OPENSTACK_EXTERNAL_NETWORK_ID}
-    postK3sCommands:
-    # The cloud controller manager reads its credentials from a Secret.
-    - >-
-      until k3s kubectl create secret generic cloud-config --namespace kube-system
-      --from-file /etc/cloud-controller-manager --dry-run=client --output yaml |
-      k3s kubectl apply --server-side --filename -; do sleep 5; done
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: OpenStackMachineTemplate
@@ -255,3 +238,39 @@ spec:
   remediation:
     triggerIf:
       unhealthyLessThanOrEqualTo: 50%
+---
+# Cluster API copies the cloud controller manager's credentials to the workload cluster, so they are in no machine's user data.
+apiVersion: addons.cluster.x-k8s.io/v1beta2
+kind: ClusterResourceSet
+metadata:
+  name: ${CLUSTER_NAME}-addons
+spec:
+  strategy: Reconcile
+  clusterSelector:
+    matchLabels:
+      addons: "${CLUSTER_NAME}"
+  resources:
+  - kind: Secret
+    name: ${CLUSTER_NAME}-addons
+---
+apiVersion: v1
+kind: Secret
+metadata:
+  name: ${CLUSTER_NAME}-addons
+type: addons.cluster.x-k8s.io/resource-set
+stringData:
+  addons.yaml: |
+    apiVersion: v1
+    kind: Secret
+    metadata: {name: cloud-config, namespace: kube-system}
+    type: Opaque
+    data:
+      clouds.yaml: "${OPENSTACK_CCM_CLOUDS_YAML_B64}"
+    stringData:
+      cloud.conf: |
+        [Global]
+        use-clouds = true
+        clouds-file = /etc/config/clouds.yaml
+        cloud = ${OPENSTACK_CLOUD}
+        [LoadBalancer]
+        floating-network-id = ${OPENSTACK_EXTERNAL_NETWORK_ID}

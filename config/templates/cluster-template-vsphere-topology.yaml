@@ -18,6 +18,8 @@ apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
   name: "${CLUSTER_NAME}"
+  labels:
+    addons: "${CLUSTER_NAME}" # The ClusterResourceSet selects this label.
 spec:
   clusterNetwork:
     pods:
@@ -84,3 +86,32 @@ spec:
       value: ${VSPHERE_WORKER_MEMORY_MIB:=4096}
     - name: workerDiskGiB
       value: ${VSPHERE_WORKER_DISK_GIB:=40}
+---
+# Cluster API copies the cloud controller manager's credentials to the workload cluster, so they are in no machine's user data.
+apiVersion: addons.cluster.x-k8s.io/v1beta2
+kind: ClusterResourceSet
+metadata:
+  name: ${CLUSTER_NAME}-addons
+spec:
+  strategy: Reconcile
+  clusterSelector:
+    matchLabels:
+      addons: "${CLUSTER_NAME}"
+  resources:
+  - kind: Secret
+    name: ${CLUSTER_NAME}-addons
+---
+apiVersion: v1
+kind: Secret
+metadata:
+  name: ${CLUSTER_NAME}-addons
+type: addons.cluster.x-k8s.io/resource-set
+stringData:
+  addons.yaml: |
+    apiVersion: v1
+    kind: Secret
+    metadata: {name: vsphere-credentials, namespace: kube-system}
+    type: Opaque
+    data:
+      "${VSPHERE_SERVER}.username": "${VSPHERE_CCM_USERNAME_B64}"
+      "${VSPHERE_SERVER}.password": "${VSPHERE_CCM_PASSWORD_B64}"

@@ -14,6 +14,8 @@ apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
   name: "${CLUSTER_NAME}"
+  labels:
+    addons: "${CLUSTER_NAME}" # The ClusterResourceSet selects this label.
 spec:
   clusterNetwork:
     pods:
@@ -157,22 +159,6 @@ spec:
             nodes: # One of the servers has the endpoint's address, too, which isn't that of its Node.
               excludeInternalNetworkSubnetCidr: ${CONTROL_PLANE_ENDPOINT_IP}/32
               excludeExternalNetworkSubnetCidr: ${CONTROL_PLANE_ENDPOINT_IP}/32
-    - path: "/etc/cloud-controller-manager/${VSPHERE_SERVER}.username"
-      contentFrom:
-        secret:
-          name: ${CLUSTER_NAME}-cloud
-          key: username
-    - path: "/etc/cloud-controller-manager/${VSPHERE_SERVER}.password"
-      contentFrom:
-        secret:
-          name: ${CLUSTER_NAME}-cloud
-          key: password
-    postK3sCommands:
-    # The cloud controller manager reads its credentials from a Secret.
-    - >-
-      until k3s kubectl create secret generic vsphere-credentials --namespace kube-system
-      --from-file /etc/cloud-controller-manager --dry-run=client --output yaml |
-      k3s kubectl apply --server-side --filename -; do sleep 5; done
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 kind: VSphereMachineTemplate
@@ -298,3 +284,32 @@ spec:
   remediation:
     triggerIf:
       unhealthyLessThanOrEqualTo: 50%
+---
+# Cluster API copies the cloud controller manager's credentials to the workload cluster, so they are in no machine's user data.
+apiVersion: addons.cluster.x-k8s.io/v1beta2
+kind: ClusterResourceSet
+metadata:
+  name: ${CLUSTER_NAME}-addons
+spec:
+  strategy: Reconcile
+  clusterSelector:
+    matchLabels:
+      addons: "${CLUSTER_NAME}"
+  resources:
+  - kind: Secret
+    name: ${CLUSTER_NAME}-addons
+---
+apiVersion: v1
+kind: Secret
+metadata:
+  name: ${CLUSTER_NAME}-addons
+type: addons.cluster.x-k8s.io/resource-set
+stringData:
+  addons.yaml: |
+    apiVersion: v1
+    kind: Secret
+    metadata: {name: vsphere-credentials, namespace: kube-system}
+    type: Opaque
+    data:
+      "${VSPHERE_SERVER}.username": "${VSPHERE_CCM_USERNAME_B64}"
+      "${VSPHERE_SERVER}.password": "${VSPHERE_CCM_PASSWORD_B64}"

@@ -11,6 +11,8 @@ spec:
       apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
       kind: AzureClusterTemplate
       name: k3s-azure-v2
+    naming:
+      template: "{{ .cluster.name }}"
   controlPlane:
     templateRef:
       apiVersion: controlplane.cluster.x-k8s.io/v1beta4
@@ -192,15 +194,11 @@ spec:
                       imageTag: v1.36.0
                       allocateNodeCidrs: "false" # K3s gives the Nodes their pod ranges, and flannel has the routes.
                       configureCloudRoutes: "false"
+                      cloudConfig: "" # Without a file, and with reloading, it reads the Secret.
+                      cloudConfigSecretName: azure-cloud-provider
+                      enableDynamicReloading: "true"
                       nodeSelector:
                         node-role.kubernetes.io/control-plane: "true"
-            # The configuration of the cloud controller manager. The infrastructure provider creates such a Secret for each
-            # AzureMachineTemplate, and names it after the template.
-            - path: /etc/kubernetes/azure.json
-              contentFrom:
-                secret:
-                  name: {{ .builtin.controlPlane.machineTemplate.infrastructureRef.name }}-azure-json
-                  key: control-plane-azure.json
   - name: serverMachines
     definitions:
     - selector:

@@ -290,11 +290,6 @@ spec:
                     secretName: nutanix-creds
                     nodeSelector:
                       node-role.kubernetes.io/control-plane: "true"
-            - path: "/etc/cloud-controller-manager/credentials"
-              contentFrom:
-                secret:
-                  name: {{ .builtin.cluster.name }}-cloud
-                  key: credentials
   - name: serverMachines
     definitions:
     - selector:
@@ -484,10 +479,6 @@ spec:
           disableCloudController: true
         agentConfig:
           cloudProvider: external
-        postK3sCommands:
-        # The cloud controller manager reads its credentials from a Secret.
-        - >-
-          until k3s kubectl create secret generic nutanix-creds --namespace kube-system --from-file /etc/cloud-controller-manager --dry-run=client --output yaml | k3s kubectl apply --server-side --filename -; do sleep 5; done
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: NutanixMachineTemplate

@@ -209,19 +209,6 @@ spec:
                     secret:
                       create: false
                       name: cloud-config
-            - path: "/etc/cloud-controller-manager/clouds.yaml"
-              contentFrom:
-                secret:
-                  name: {{ .builtin.cluster.name }}-cloud
-                  key: clouds.yaml
-            - path: "/etc/cloud-controller-manager/cloud.conf"
-              content: |
-                [Global]
-                use-clouds = true
-                clouds-file = /etc/config/clouds.yaml
-                cloud = {{ .cloud }}
-                [LoadBalancer]
-                floating-network-id = {{ .externalNetworkID }}
   - name: serverMachines
     definitions:
     - selector:
@@ -394,10 +381,6 @@ spec:
           # Without these, the cloud controller manager looks for a server with the host's name, to which some images add a domain.
           nodeName: "{{ v1.local_hostname }}"
           providerID: "openstack:///{{ v1.instance_id }}"
-        postK3sCommands:
-        # The cloud controller manager reads its credentials from a Secret.
-        - >-
-          until k3s kubectl create secret generic cloud-config --namespace kube-system --from-file /etc/cloud-controller-manager --dry-run=client --output yaml | k3s kubectl apply --server-side --filename -; do sleep 5; done
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: OpenStackMachineTemplate

@@ -324,16 +324,6 @@ spec:
                     nodes: # One of the servers has the endpoint's address, too, which isn't that of its Node.
                       excludeInternalNetworkSubnetCidr: {{ .controlPlaneEndpointIP }}/32
                       excludeExternalNetworkSubnetCidr: {{ .controlPlaneEndpointIP }}/32
-            - path: "/etc/cloud-controller-manager/{{ .server }}.username"
-              contentFrom:
-                secret:
-                  name: {{ .builtin.cluster.name }}-cloud
-                  key: username
-            - path: "/etc/cloud-controller-manager/{{ .server }}.password"
-              contentFrom:
-                secret:
-                  name: {{ .builtin.cluster.name }}-cloud
-                  key: password
   - name: serverMachines
     definitions:
     - selector:
@@ -621,10 +611,6 @@ spec:
           disableCloudController: true
         agentConfig:
           cloudProvider: external
-        postK3sCommands:
-        # The cloud controller manager reads its credentials from a Secret.
-        - >-
-          until k3s kubectl create secret generic vsphere-credentials --namespace kube-system --from-file /etc/cloud-controller-manager --dry-run=client --output yaml | k3s kubectl apply --server-side --filename -; do sleep 5; done
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 kind: VSphereMachineTemplate

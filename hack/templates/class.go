@@ -115,6 +115,15 @@ func (p *provider) classTemplates(objects map[string]*yaml.Node) []classTemplate
 		classTemplate{"workerMachines", workers, p.APIVersion, p.Machine.Kind, p.MachineTemplateName("worker"), nil, machines})
 }
 
+// Addons returns the manifests for the ClusterResourceSet of a Cluster that uses the class.
+func (c *class) Addons() string {
+	addons := c.provider.Addons()
+	for text, replacement := range c.Class.AddonEdits {
+		addons = strings.ReplaceAll(addons, text, replacement)
+	}
+	return addons
+}
+
 // ClusterTemplateName returns the name of the class' template of the infrastructure cluster.
 func (p *provider) ClusterTemplateName() string {
 	return revised("k3s-"+p.Name, p.Class.Revisions.Cluster)
@@ -177,12 +186,6 @@ func (c *class) patchValues(mapping *yaml.Node, path string) []patchedValue {
 	return values
 }
 
-// azureSecretName rewrites the name of the Secret with Azure's cloud controller manager configuration. The Azure provider names that
-// Secret after the machine template, whose name is generated in a managed topology.
-var azureSecretName = strings.NewReplacer(
-	"${CLUSTER_NAME}-control-plane-azure-json", "{{ .builtin.controlPlane.machineTemplate.infrastructureRef.name }}-azure-json",
-)
-
 // wholeValue matches a clusterctl variable that is the value of a field, without quotes.
 var wholeValue = regexp.MustCompile(`(?m): ` + expression.String() + `$`)
 
@@ -194,7 +197,6 @@ func (c *class) patchedValue(value *yaml.Node, path string) patchedValue {
 	bare.LineComment = ""
 	// Escape existing {{ }} expressions: the machine evaluates them, not the topology controller.
 	template := strings.ReplaceAll(string(encode(&bare)), "{{", `{{ "{{" }}`)
-	template = azureSecretName.Replace(template)
 	// The files have YAML in their content, in which the templates quote the variables themselves.
 	if !strings.HasSuffix(path, "/files") {
 		template = wholeValue.ReplaceAllStringFunc(template, func(found string) string {

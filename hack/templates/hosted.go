@@ -50,8 +50,11 @@ func (p *provider) ServerConfigPath() string {
 
 // Addons returns the manifests for the flavor's ClusterResourceSet, or "" if it needs none.
 func (p *provider) Addons() string {
-	if p.IsHosted {
+	switch {
+	case p.IsHosted:
 		return p.Hosted.Addons
+	case p.CloudController != nil:
+		return p.CloudController.Secret
 	}
 	return ""
 }

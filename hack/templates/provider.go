@@ -45,8 +45,6 @@ type provider struct {
 
 	ServerConfig yaml.Node `yaml:"serverConfig"`
 	AgentConfig  yaml.Node `yaml:"agentConfig"`
-	// Files are additional files for the servers.
-	Files yaml.Node `yaml:"files"`
 	// MetadataService is true if pods could read the bootstrap data from the cloud's metadata service.
 	MetadataService bool `yaml:"metadataService"`
 	// VirtualIP is true if the servers must announce the endpoint's address themselves, with kube-vip.
@@ -68,6 +66,10 @@ type provider struct {
 	Class struct {
 		Variables yaml.Node `yaml:"variables"`
 		Patches   yaml.Node `yaml:"patches"`
+		// ClusterName is the template for the name of the infrastructure cluster. If it is empty, Cluster API adds a random suffix.
+		ClusterName string `yaml:"clusterName"`
+		// AddonEdits replaces texts in the ClusterResourceSet's manifests, where the class has different names than the plain template.
+		AddonEdits map[string]string `yaml:"addonEdits"`
 		// Revisions are added to the names of the infrastructure templates. Providers refuse changes of those, so raise a number
 		// whenever a template differs from that of the last release.
 		Revisions struct {
@@ -92,15 +94,9 @@ type cloudController struct {
 	Values  string `yaml:"values"`
 	// Manifests are additional objects to install with the chart.
 	Manifests string `yaml:"manifests"`
-	Secret    struct {
-		Name  string `yaml:"name"`
-		Files []struct {
-			Name string `yaml:"name"`
-			// Key is the key in the infrastructure credentials Secret that provides the file. If it is empty, Content is used.
-			Key     string `yaml:"key"`
-			Content string `yaml:"content"`
-		} `yaml:"files"`
-	} `yaml:"secret"`
+	// Secret is the manifest of the Secret with the credentials, or empty if the template needs none. A ClusterResourceSet applies it,
+	// so that the credentials are in no bootstrap data.
+	Secret string `yaml:"secret"`
 }
 
 func readProvider(path string) (*provider, error) {

@@ -4,16 +4,13 @@ package environment
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
-	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -101,11 +98,20 @@ func (e *Engine) StartVCenter(ctx context.Context) (*VCenter, error) {
 // Stop ends the simulator.
 func (v *VCenter) Stop() { v.process.Kill() }
 
-func (v *VCenter) govc(ctx context.Context, args ...string) (string, error) {
-	cmd := exec.CommandContext(ctx, filepath.Join(os.Getenv(VSphereVariable), "govc"), args...)
-	cmd.Env = []string{
+func (v *VCenter) govcEnv() []string {
+	return []string{
 		"GOVC_URL=" + v.Address, "GOVC_INSECURE=true", "GOVC_USERNAME=" + VCenterUser, "GOVC_PASSWORD=" + VCenterPassword, "GOVMOMI_HOME=" + v.engine.path("govc"),
 	}
+}
+
+// GovcFunction returns the definition of a shell function that runs govc against the simulator.
+func (v *VCenter) GovcFunction() string {
+	return "govc() { env -i " + strings.Join(v.govcEnv(), " ") + " " + filepath.Join(os.Getenv(VSphereVariable), "govc") + ` "$@"; }` + "\n"
+}
+
+func (v *VCenter) govc(ctx context.Context, args ...string) (string, error) {
+	cmd := exec.CommandContext(ctx, filepath.Join(os.Getenv(VSphereVariable), "govc"), args...)
+	cmd.Env = v.govcEnv()
 	var stderr strings.Builder
 	cmd.Stderr = &stderr
 	printed, err := cmd.Output()
@@ -119,65 +125,4 @@ func (v *VCenter) govc(ctx context.Context, args ...string) (string, error) {
 func (v *VCenter) VirtualMachines(ctx context.Context, pattern string, filters ...string) ([]string, error) {
 	printed, err := v.govc(ctx, append([]string{"find", "/DC0/vm", "-type", "m", "-name", pattern}, filters...)...)
 	return strings.Fields(strings.ReplaceAll(printed, "/DC0/vm/", "")), err
-}
-
-// RunGuests stands in for the hypervisor until the context ends. A virtual machine has a container of the same name while it is powered on.
-func (v *VCenter) RunGuests(ctx context.Context) error {
-	var running []string
-	for range time.Tick(2 * time.Second) {
-		poweredOn, err := v.VirtualMachines(ctx, "*", "-runtime.powerState", "poweredOn")
-		if ctx.Err() != nil {
-			poweredOn, err = nil, nil
-		} else if err != nil {
-			// The search fails if a virtual machine is deleted meanwhile.
-			continue
-		}
-		for _, name := range running {
-			if !slices.Contains(poweredOn, name) {
-				_, err = v.engine.Docker(context.WithoutCancel(ctx), "rm", "--force", "--volumes", name)
-			}
-		}
-		for _, name := range poweredOn {
-			if !slices.Contains(running, name) {
-				err = errors.Join(err, v.boot(ctx, name))
-			}
-		}
-		if running = poweredOn; err != nil || ctx.Err() != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// boot passes a virtual machine's guestinfo to cloud-init's VMware datasource, and reports its address and host name as VMware Tools would.
-func (v *VCenter) boot(ctx context.Context, name string) error {
-	printed, err := v.govc(ctx, "object.collect", "-json", "/DC0/vm/"+name, "config.extraConfig")
-	if err != nil {
-		return err
-	}
-	var properties []struct {
-		Val struct {
-			Options []struct{ Key, Value string } `json:"_value"`
-		}
-	}
-	if err := json.Unmarshal([]byte(printed), &properties); err != nil {
-		return fmt.Errorf("reading the guestinfo of %s: %w", name, err)
-	}
-	dropIn := "[Service]\nEnvironment=VMX_GUESTINFO=true\n"
-	for _, option := range properties[0].Val.Options {
-		if strings.HasPrefix(option.Key, "guestinfo.") {
-			dropIn += "Environment=VMX_" + strings.ToUpper(strings.ReplaceAll(option.Key, ".", "_")) + "=" + option.Value + "\n"
-		}
-	}
-	v.booted = append(v.booted, name)
-	guest, err := v.engine.startInstance(ctx, len(v.booted), name, map[string][]byte{
-		"/etc/systemd/system/cloud-.service.d/guestinfo.conf": []byte(dropIn),
-		"/etc/cloud/cloud.cfg.d/99-vmware.cfg":                []byte("datasource_list: [VMware]\n"),
-	})
-	if err != nil {
-		return err
-	}
-	guest.CollectPodLogs(ctx)
-	_, err = v.govc(ctx, "vm.change", "-vm", name, "-e", "SET.guest.ipAddress="+guest.Address().String(), "-e", "SET.guest.hostName="+name)
-	return err
 }

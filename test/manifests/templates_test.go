@@ -61,10 +61,6 @@ var flavours = map[string]flavour{
 	"azure": {
 		infrastructure: "v1beta1", cluster: "AzureCluster", machine: "AzureMachineTemplate", cloudProvider: external,
 		chart: "cloud-provider-azure",
-		serverFiles: []bootstrapv1.File{{
-			Path:        "/etc/kubernetes/azure.json",
-			ContentFrom: bootstrapv1.FileSource{Secret: bootstrapv1.SecretFileSource{Name: "example-control-plane-azure-json", Key: "control-plane-azure.json"}},
-		}},
 	},
 	"existing-hosts": {infrastructure: "v1alpha1", cluster: "KThreesSSHCluster", machine: "KThreesSSHMachineTemplate", endpoint: true, existingHosts: true},
 	"gcp": {
@@ -217,6 +213,8 @@ func TestTemplates_VSphereMakesFullClones(t *testing.T) {
 func TestTemplates_HaveTheSettingsThatTheirProvidersNeed(t *testing.T) {
 	t.Parallel()
 	for name, settings := range map[string][]string{
+		"aws":       {`"insecureSkipSecretsManager":false`},
+		"azure":     {`cloudConfig: \"\"`, `cloudConfigSecretName: azure-cloud-provider`, `enableDynamicReloading: \"true\"`},
 		"proxmox":   {`"tags":["capk3s"]`, `"skipCloudInitStatus":true`, `"allowedNodes":[]`},
 		"vsphere":   {`"disableClusterModule":true`},
 		"kubevirt":  {`"accessModes":["ReadWriteOnce"]`},
@@ -228,7 +226,6 @@ func TestTemplates_HaveTheSettingsThatTheirProvidersNeed(t *testing.T) {
 			assert.Contains(t, rendered, setting, name)
 		}
 	}
-	assert.NotContains(t, toJSON(t, readTemplate(t, "cluster-template-hetzner.yaml").render(nil)), "contentFrom", "the API token is in no user data")
 
 	key, err := base64.StdEncoding.DecodeString(templateVariables["AZURE_SSH_PUBLIC_KEY_B64"])
 	require.NoError(t, err)
@@ -284,7 +281,7 @@ func requireAccepted(t *testing.T, namespace string, objs []*unstructured.Unstru
 // referred to.
 func requireReferences(t *testing.T, objs []*unstructured.Unstructured) {
 	t.Helper()
-	roots := []string{"Cluster", "ClusterClass", "MachineDeployment", "MachineHealthCheck", "ClusterResourceSet", "ConfigMap"}
+	roots := []string{"Cluster", "ClusterClass", "MachineDeployment", "MachineHealthCheck", "ClusterResourceSet", "ConfigMap", "Secret"}
 	named := map[string]bool{}
 	for _, obj := range objs {
 		named[obj.GetKind()+" "+obj.GetName()] = false

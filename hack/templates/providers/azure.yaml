@@ -18,7 +18,7 @@ cluster:
         role: control-plane
       - name: ${CLUSTER_NAME}-node
         role: node
-  # The template omits the names of the resource group and the network, which default to the cluster's name.
+  # The template omits the names of the resource group and the network, which default to the AzureCluster's name.
   template:
     subscriptionID: ${AZURE_SUBSCRIPTION_ID}
     location: ${AZURE_LOCATION}
@@ -54,14 +54,6 @@ serverConfig:
   kubeAPIServerArg: [anonymous-auth=true]
 agentConfig:
   cloudProvider: external
-files:
-# The configuration of the cloud controller manager. The infrastructure provider creates such a Secret for each
-# AzureMachineTemplate, and names it after the template.
-- path: /etc/kubernetes/azure.json
-  contentFrom:
-    secret:
-      name: ${CLUSTER_NAME}-control-plane-azure-json
-      key: control-plane-azure.json
 cloudController:
   repo: https://raw.githubusercontent.com/kubernetes-sigs/cloud-provider-azure/master/helm/repo
   chart: cloud-provider-azure
@@ -76,12 +68,45 @@ cloudController:
       imageTag: v1.36.0
       allocateNodeCidrs: "false" # K3s gives the Nodes their pod ranges, and flannel has the routes.
       configureCloudRoutes: "false"
+      cloudConfig: "" # Without a file, and with reloading, it reads the Secret.
+      cloudConfigSecretName: azure-cloud-provider
+      enableDynamicReloading: "true"
       nodeSelector:
         node-role.kubernetes.io/control-plane: "true"
+  # CAPZ generates the same settings, but in a Secret that a ClusterResourceSet cannot apply. The names follow its defaults.
+  secret: |
+    apiVersion: v1
+    kind: Secret
+    metadata: {name: azure-cloud-provider, namespace: kube-system}
+    type: Opaque
+    stringData:
+      cloud-config: |
+        cloud: AzurePublicCloud
+        tenantId: "${AZURE_TENANT_ID}"
+        subscriptionId: "${AZURE_SUBSCRIPTION_ID}"
+        aadClientId: "${AZURE_CCM_CLIENT_ID}"
+        aadClientSecret: "${AZURE_CCM_CLIENT_SECRET}"
+        location: "${AZURE_LOCATION}"
+        resourceGroup: "${CLUSTER_NAME}"
+        vnetName: "${CLUSTER_NAME}-vnet"
+        subnetName: "${CLUSTER_NAME}-node"
+        securityGroupName: "${CLUSTER_NAME}-node-nsg"
+        routeTableName: "${CLUSTER_NAME}-node-routetable"
+        loadBalancerSku: Standard
+        maximumLoadBalancerRuleCount: 250
+        vmType: vmss
+        enableVmssFlexNodes: true
+        useInstanceMetadata: true
 class:
   revisions: {cluster: 2, machines: 2}
+  clusterName: "{{ .cluster.name }}" # The cloud controller manager's settings have names that derive from it.
+  addonEdits:
+    'subnetName: "${CLUSTER_NAME}-node"': "subnetName: node"
 examples:
   AZURE_SUBSCRIPTION_ID: 00000000-0000-0000-0000-000000000000
   AZURE_LOCATION: westeurope
+  AZURE_TENANT_ID: tenant
+  AZURE_CCM_CLIENT_ID: client
+  AZURE_CCM_CLIENT_SECRET: client-secret
   # The provider parses the key of each template. The private key of this example was discarded.
   AZURE_SSH_PUBLIC_KEY_B64: c3NoLWVkMjU1MTkgQUFBQUMzTnphQzFsWkRJMU5URTVBQUFBSUJuNTJJZjFsTy9KRzZRYmE4UVYyeW9BcXUrSkJRdzhnSGdYZ0FFREZwcW4=

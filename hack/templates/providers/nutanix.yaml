@@ -49,13 +49,17 @@ cloudController:
     secretName: nutanix-creds
     nodeSelector:
       node-role.kubernetes.io/control-plane: "true"
-  secret:
-    name: nutanix-creds
-    files:
-    - {name: credentials, key: credentials}
+  secret: |
+    apiVersion: v1
+    kind: Secret
+    metadata: {name: nutanix-creds, namespace: kube-system}
+    type: Opaque
+    data:
+      credentials: "${NUTANIX_CCM_CREDENTIALS_B64}"
 examples:
   CONTROL_PLANE_ENDPOINT_IP: 192.0.2.10
   NUTANIX_ENDPOINT: prism.example.com
   NUTANIX_PRISM_ELEMENT_CLUSTER_NAME: pe
   NUTANIX_SUBNET_NAME: net
   NUTANIX_MACHINE_TEMPLATE_IMAGE_NAME: ubuntu
+  NUTANIX_CCM_CREDENTIALS_B64: Y3JlZGVudGlhbHM= # credentials

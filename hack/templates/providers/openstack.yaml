@@ -69,13 +69,15 @@ cloudController:
     secret:
       create: false
       name: cloud-config
-  secret:
-    name: cloud-config
-    files:
-    - name: clouds.yaml
-      key: clouds.yaml
-    - name: cloud.conf
-      content: |
+  secret: |
+    apiVersion: v1
+    kind: Secret
+    metadata: {name: cloud-config, namespace: kube-system}
+    type: Opaque
+    data:
+      clouds.yaml: "${OPENSTACK_CCM_CLOUDS_YAML_B64}"
+    stringData:
+      cloud.conf: |
         [Global]
         use-clouds = true
         clouds-file = /etc/config/clouds.yaml
@@ -91,3 +93,4 @@ examples:
   OPENSTACK_IMAGE_NAME: ubuntu
   OPENSTACK_CONTROL_PLANE_MACHINE_FLAVOR: m1.medium
   OPENSTACK_WORKER_MACHINE_FLAVOR: m1.medium
+  OPENSTACK_CCM_CLOUDS_YAML_B64: Y2xvdWRz # clouds

@@ -63,11 +63,14 @@ cloudController:
         nodes: # One of the servers has the endpoint's address, too, which isn't that of its Node.
           excludeInternalNetworkSubnetCidr: ${CONTROL_PLANE_ENDPOINT_IP}/32
           excludeExternalNetworkSubnetCidr: ${CONTROL_PLANE_ENDPOINT_IP}/32
-  secret:
-    name: vsphere-credentials
-    files:
-    - {name: "${VSPHERE_SERVER}.username", key: username}
-    - {name: "${VSPHERE_SERVER}.password", key: password}
+  secret: |
+    apiVersion: v1
+    kind: Secret
+    metadata: {name: vsphere-credentials, namespace: kube-system}
+    type: Opaque
+    data:
+      "${VSPHERE_SERVER}.username": "${VSPHERE_CCM_USERNAME_B64}"
+      "${VSPHERE_SERVER}.password": "${VSPHERE_CCM_PASSWORD_B64}"
 class:
   revisions: {cluster: 2}
   omitEmpty: [thumbprint, folder, resourcePool]
@@ -83,3 +86,5 @@ examples:
   VSPHERE_DATASTORE: store
   VSPHERE_TEMPLATE: ubuntu
   VSPHERE_NETWORK: net
+  VSPHERE_CCM_USERNAME_B64: dXNlcm5hbWU= # username
+  VSPHERE_CCM_PASSWORD_B64: cGFzc3dvcmQ= # password
