@@ -2,6 +2,7 @@ package plugin_test
 
 import (
 	"context"
+	"fmt"
 	"testing"
 	"time"
 
@@ -9,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -163,6 +165,26 @@ func TestPauseAndResume_SetAndRemoveTheAnnotation(t *testing.T) {
 	r = f.run(t, "rollout", "resume", "c")
 	assert.Equal(t, 2, r.code)
 	assert.Contains(t, r.err, "is not paused")
+}
+
+func TestResume_WaitsForTheEncryptionOfTheSecrets(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t)
+	patch := func(text string) {
+		require.NoError(t, env.Client.Patch(t.Context(), f.controlPlane, client.RawPatch(types.MergePatchType, []byte(text))))
+	}
+	patch(fmt.Sprintf(`{"metadata":{"annotations":{%q:"true",%q:"5"}}}`, clusterv1.PausedAnnotation, controlplanev1.EncryptionStepAnnotation))
+	for _, verb := range []string{"resume", "restart"} {
+		r := f.run(t, "rollout", verb, "c")
+		assert.Equal(t, 2, r.code)
+		assert.Contains(t, r.err, "is paused until its Secrets are encrypted")
+	}
+
+	patch(`{"spec":{"kthreesConfigSpec":{"files":[{"path":"/etc/rancher/k3s/config.yaml.d/a.yaml","content":"secrets-encryption: true"}]}}}`)
+	r := f.run(t, "rollout", "resume", "c")
+	require.Zero(t, r.code, r.err)
+	env.Refresh(t, f.controlPlane)
+	assert.NotContains(t, f.controlPlane.Annotations, controlplanev1.EncryptionStepAnnotation)
 }
 
 func TestResume_ReportsAPausedCluster(t *testing.T) {

@@ -131,7 +131,7 @@ func (s *dockerSuite) testEncryption(t *testing.T) {
 	machines := c.machineUIDs()
 	c.scenario(t, "up needs a confirmation and an unset field", func() {
 		runs := c.k3sRunsOn(hosts...)
-		assert.Contains(c.t, c.run(up+" --yes"), warning)
+		assert.Contains(c.t, c.run("! "+up+" --yes 2>&1"), "the control plane's spec turns that off")
 		c.run("kubectl patch kthreescontrolplane lab-control-plane --namespace " + c.namespace +
 			` --type=merge --patch='{"spec":{"kthreesConfigSpec":{"serverConfig":{"secretsEncryption":null}}}}'`)
 		assert.Contains(c.t, c.run(up), "add --yes")

@@ -78,6 +78,10 @@ const (
 	// since. The operator may delete such a Machine as soon as it is outdated, with every strategy.
 	FailedStartAnnotation = "controlplane.cluster.x-k8s.io/k3s-failed-start"
 
+	// EncryptionStepAnnotation is on a paused control plane while "clusterctl k3s up" encrypts the cluster's Secrets. It has the number
+	// of the current step.
+	EncryptionStepAnnotation = "controlplane.cluster.x-k8s.io/k3s-encryption-step"
+
 	// ProtectLocalVolumesAnnotation lets a Machine be deleted with its local volumes, without the user's consent. Users set it to
 	// "false" in the Machines' template. With any other value, or without it, the deletion waits.
 	ProtectLocalVolumesAnnotation = "controlplane.cluster.x-k8s.io/k3s-protect-local-volumes"

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/annotations"
 
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/localvolume"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
@@ -113,6 +114,9 @@ func (s serverGroup) resume(ctx context.Context) (*output.Change, error) {
 		}
 		return nil, err
 	}
+	if s.IsBeingEncrypted() {
+		return nil, fmt.Errorf("nothing was changed, because %s", s.WhyPaused())
+	}
 	result := &output.Change{
 		Action: "resume", Kind: cp.Kind.Name, Field: "annotation " + clusterv1.PausedAnnotation,
 		Note: "The operator will resume reconciling the control plane.",
@@ -120,7 +124,11 @@ func (s serverGroup) resume(ctx context.Context) (*output.Change, error) {
 	if s.ClusterPaused() {
 		result.Note = fmt.Sprintf("Reconciliation will not resume yet, because Cluster %s is also paused. Set its spec.paused to false.", s.Cluster.Name)
 	}
-	return result, output.Patch(ctx, s.Client, cp.Object, result, func() { delete(cp.Meta.Annotations, clusterv1.PausedAnnotation) })
+	return result, output.Patch(ctx, s.Client, cp.Object, result, func() {
+		delete(cp.Meta.Annotations, clusterv1.PausedAnnotation)
+		// The user has finished that procedure by hand.
+		delete(cp.Meta.Annotations, controlplanev1.EncryptionStepAnnotation)
+	})
 }
 
 func scheduledRolloutError(object string, after time.Time) error {

@@ -7,6 +7,9 @@ import (
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/spec/encryption"
 )
 
 // TopologyManager is the field manager of Cluster API's topology controller.
@@ -35,10 +38,22 @@ func (s *Scope) WhyPaused() string {
 	switch cp := s.Fields(); {
 	case s.ClusterPaused():
 		return ClusterPausedMessage(s.Cluster)
+	case s.IsBeingEncrypted():
+		return fmt.Sprintf("%s is paused until its Secrets are encrypted: run clusterctl k3s up %s with all servers", cp, s.Cluster.Name)
 	case annotations.HasPaused(cp.Object):
 		return fmt.Sprintf("%s is paused: run %s", cp, s.RolloutCommand("resume"))
 	}
 	return ""
+}
+
+// IsBeingEncrypted reports whether "up" has paused the control plane to encrypt the Secrets, and the spec lacks that setting. The servers
+// may then have different keys, so a token rotation or a join could lose the only key.
+func (s *Scope) IsBeingEncrypted() bool {
+	cp := s.KThrees()
+	if cp == nil || !annotations.HasPaused(cp) {
+		return false
+	}
+	return cp.Annotations[controlplanev1.EncryptionStepAnnotation] != "" && !encryption.Enabled(&cp.Spec.KThreesConfigSpec)
 }
 
 // ClusterPaused reports whether the Cluster has spec.paused.

@@ -2,6 +2,7 @@ package up
 
 import (
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -11,6 +12,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/klog/v2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
@@ -76,6 +79,9 @@ type addOns struct {
 
 	// hasPolicies is true if the API server has mutating policies.
 	hasPolicies bool
+
+	// configSelectsServers is true if the user's HelmChartConfig for Traefik mentions serverLabel.
+	configSelectsServers bool
 }
 
 func (r *run) readAddOns(ctx context.Context) (found addOns, err error) {
@@ -93,6 +99,12 @@ func (r *run) readAddOns(ctx context.Context) (found addOns, err error) {
 	found.deployments = slices.DeleteFunc(deployments.Items, func(d appsv1.Deployment) bool { return isOther(&d.Spec.Template.Spec) })
 	found.pods = slices.Concat(slices.DeleteFunc(pods.Items, func(pod corev1.Pod) bool { return isOther(&pod.Spec) }), jobPods.Items)
 	found.pods = slices.DeleteFunc(found.pods, func(pod corev1.Pod) bool { return !pod.DeletionTimestamp.IsZero() })
+	config := &unstructured.Unstructured{}
+	config.SetGroupVersionKind(schema.GroupVersionKind{Group: "helm.cattle.io", Version: "v1", Kind: "HelmChartConfig"})
+	if err := r.client.Get(ctx, client.ObjectKey{Namespace: metav1.NamespaceSystem, Name: "traefik"}, config); ignoreAbsent(err) != nil {
+		return found, err
+	}
+	found.configSelectsServers = strings.Contains(fmt.Sprint(config.Object["spec"]), serverLabel)
 	found.hasPolicies, err = r.hasMutatingPolicies(ctx)
 	return found, err
 }
@@ -114,7 +126,8 @@ func (a addOns) fitsAServer(pod *corev1.PodSpec) bool {
 // Deployment, so the previous Pod serves until its successor is ready, as far as the Deployment's strategy allows.
 func (a addOns) templateFor(d *appsv1.Deployment) (_ *corev1.PodTemplateSpec, isPlaced bool) {
 	template := d.Spec.Template.DeepCopy()
-	if metav1.HasAnnotation(template.ObjectMeta, placedAnnotation) {
+	userSelectsServers := a.configSelectsServers && template.Spec.ServiceAccountName == traefikAccount
+	if metav1.HasAnnotation(template.ObjectMeta, placedAnnotation) && !userSelectsServers {
 		delete(template.Annotations, placedAnnotation)
 		delete(template.Spec.NodeSelector, serverLabel)
 	}
@@ -237,8 +250,7 @@ func (r *run) warnOfPodsOnWorkers(pods []*corev1.Pod) {
 	}
 }
 
-// warnOfAddOns reports what placeAddOns would correct, or a rollout that has not finished. It changes nothing, and accepts the user's own
-// placement.
+// warnOfAddOns reports what placeAddOns would correct, or else each Pod that is still on a worker. It changes nothing.
 func (r *run) warnOfAddOns(ctx context.Context, b *blueprint) {
 	found, err := r.readAddOns(ctx)
 	switch p := found.plan(); {
@@ -247,6 +259,6 @@ func (r *run) warnOfAddOns(ctx context.Context, b *blueprint) {
 	case len(p.templates) > 0, len(p.finished) > 0:
 		r.progress.warn("the placement of K3s' add-ons is outdated, and a worker that runs them controls all hosts. To correct that, run: %s", r.commandWithHosts(b))
 	default:
-		r.warnOfPodsOnWorkers(p.leaving)
+		r.warnOfPodsOnWorkers(slices.Concat(p.leaving, p.staying))
 	}
 }

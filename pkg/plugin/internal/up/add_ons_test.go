@@ -72,6 +72,17 @@ func addOnsWith(d *appsv1.Deployment, node string, taints ...corev1.Taint) addOn
 	return addOns{servers: []corev1.Node{server}, deployments: []appsv1.Deployment{*d}, pods: []corev1.Pod{*podOf(d, node)}}
 }
 
+func TestAddOnPlan_KeepsASelectorThatTheUserHasRepeated(t *testing.T) {
+	t.Parallel()
+	d := newTraefik()
+	d.Spec.Template = *addOnsWith(d, "server").plan().templates[d.Name]
+	ownPlacements["a claim"](&d.Spec.Template.Spec)
+	found := addOnsWith(d, "server")
+	require.NotContains(t, found.plan().templates[d.Name].Spec.NodeSelector, serverLabel)
+	found.configSelectsServers = true
+	assert.Empty(t, found.plan().templates)
+}
+
 func TestAddOnPlan_SelectsServersWithoutPoliciesIfThePodCanRunThere(t *testing.T) {
 	t.Parallel()
 	for taint, fits := range map[corev1.Taint]bool{

@@ -9,30 +9,34 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/internal/localvolume"
+	"github.com/capk3s/capk3s/internal/spec/encryption"
+	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/up/encrypt"
 )
 
 const encryptionPrompt = `Cluster %s stores its Secrets in clear text, including its token, its CA keys and its SSH key.
-This command can encrypt them. It writes a backup and a snapshot, pauses the control plane, and restarts K3s twice on each server, one
-at a time. Pods keep running, but some servers cannot read Secrets for a few minutes. Suspend any tool that applies the control plane from Git.
+This command can encrypt them. It pauses the control plane, and restarts K3s twice on each server, one at a time. Pods keep running, but
+some servers cannot read Secrets for a few minutes. Suspend any tool that applies the control plane from Git.
 `
 
-// offerEncryption encrypts the Secrets of a cluster that stores them in clear text, if the user confirms that. Otherwise the backup warns.
+// offerEncryption encrypts the Secrets of a cluster that stores them in clear text, if the user confirms that. It follows the backup,
+// so that neither a prompt nor a refusal keeps new hosts out of that file.
 func (r *run) offerEncryption(ctx context.Context) error {
-	live, err := r.awaitLiveCluster(ctx)
-	if err != nil || !encrypt.IsWanted(&live.KThrees().Spec.KThreesConfigSpec) {
-		return err
-	}
-	if !r.yes && r.confirm == nil {
+	switch spec := r.written.serverSpec(); {
+	case encryption.Enabled(spec) || k3s.UsesDatastore(spec):
+		return nil
+	case !encrypt.IsWanted(spec) && r.yes:
+		return errors.New("the Secrets were not encrypted, because the control plane's spec turns that off. Remove secretsEncryption: false, or --yes. See " + encrypt.Manual)
+	case !encrypt.IsWanted(spec):
+		return nil
+	case !r.yes && r.confirm == nil:
 		r.progress.say(r.name, "To encrypt the cluster's Secrets, run this command on a terminal, or add --yes")
 		return nil
 	}
-	procedure, err := r.encryptionOf(live)
-	if err == nil {
-		err = procedure.Check(ctx)
-	}
+	procedure, err := r.checkEncryption(ctx)
 	switch {
 	case err != nil && r.yes:
 		return fmt.Errorf("the Secrets cannot be encrypted, because %w. Correct that, or remove --yes", err)
@@ -42,12 +46,6 @@ func (r *run) offerEncryption(ctx context.Context) error {
 	case !r.yes && !r.confirmsEncryption(ctx):
 		return ctx.Err()
 	}
-	if err := r.finish(ctx); err != nil {
-		return err
-	}
-	if saved, _ := r.outcome.(*result); saved.Snapshot == "" {
-		return fmt.Errorf("the Secrets were not encrypted, because no snapshot was saved: %s", saved.SnapshotProblem)
-	}
 	// The cluster can have changed during the prompt.
 	if err := errors.Join(r.reserve(ctx, r.hosts), procedure.Check(ctx)); err != nil {
 		return fmt.Errorf("the Secrets were not encrypted, because %w", err)
@@ -55,7 +53,22 @@ func (r *run) offerEncryption(ctx context.Context) error {
 	if err := r.runEncryption(ctx, procedure); err != nil {
 		return err
 	}
-	return r.awaitCluster(ctx)
+	if err := r.awaitCluster(ctx); err != nil {
+		return err
+	}
+	return r.finish(ctx)
+}
+
+// checkEncryption returns the procedure if it can begin. The last backup must have a snapshot.
+func (r *run) checkEncryption(ctx context.Context) (*encrypt.Procedure, error) {
+	if saved, _ := r.outcome.(*result); saved.Snapshot == "" {
+		return nil, fmt.Errorf("no snapshot was saved: %s", saved.SnapshotProblem)
+	}
+	procedure, err := r.encryptionOf(r.live)
+	if err != nil {
+		return nil, err
+	}
+	return procedure, procedure.Check(ctx)
 }
 
 func (r *run) confirmsEncryption(ctx context.Context) bool {
@@ -65,24 +78,20 @@ func (r *run) confirmsEncryption(ctx context.Context) bool {
 
 // resumeEncryption precedes every phase that reads a Secret, because some servers may lack the key. The user has already confirmed it.
 func (r *run) resumeEncryption(ctx context.Context) error {
-	live, err := r.awaitLiveCluster(ctx)
+	var live *liveCluster
+	err := r.await(ctx, "Reading the cluster", func() (err error) {
+		live, err = readCluster(ctx, r.client, r.name)
+		return err
+	})
 	if err != nil || !encrypt.IsUnfinished(live.KThrees()) {
 		return err
 	}
 	procedure, err := r.encryptionOf(live)
 	if err != nil {
 		return fmt.Errorf("the encryption of the Secrets cannot be resumed, because %w. To finish it by hand, continue at step %s of %s", err,
-			live.KThrees().Annotations[encrypt.StepAnnotation], encrypt.Manual)
+			live.KThrees().Annotations[controlplanev1.EncryptionStepAnnotation], encrypt.Manual)
 	}
 	return r.runEncryption(ctx, procedure)
-}
-
-func (r *run) awaitLiveCluster(ctx context.Context) (live *liveCluster, _ error) {
-	err := r.await(ctx, "Reading the cluster", func() (err error) {
-		live, err = readCluster(ctx, r.client, r.name)
-		return err
-	})
-	return live, err
 }
 
 // encryptionOf returns an error unless the command has the host of each server.

@@ -54,6 +54,8 @@ func (r *run) load(ctx context.Context) (err error) {
 	}
 	b := r.newest
 	switch {
+	case r.mode == backupOnly && r.yes:
+		return fmt.Errorf("--yes encrypts the Secrets, which needs all servers. Run: %s --yes", r.commandWithHosts(b))
 	case r.mode == creation:
 		b, err = r.readManifest(ctx)
 	case !b.unfinished() && r.backupFile != "" && r.backupFile != b.file:

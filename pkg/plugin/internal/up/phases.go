@@ -95,9 +95,8 @@ func (r *run) phases() (description string, _ []phase) {
 			reserveHosts,
 			{"Finish an interrupted encryption of the Secrets", changes, r.resumeEncryption},
 			{"Read the cluster's SSH key, or generate one if its Secret was deleted", changes, r.adoptKey},
-			prepareHosts, assignHosts, limitVXLAN, install, addHosts, replaceKey, awaitCluster,
+			prepareHosts, assignHosts, limitVXLAN, install, addHosts, replaceKey, awaitCluster, backUp, revokeKeys,
 			{"After a confirmation, encrypt Secrets that are stored in clear text, which restarts K3s on the servers", changes, r.offerEncryption},
-			backUp, revokeKeys,
 		}
 	case backupOnly:
 		return "back up the cluster", []phase{checkAPI, compare, backUpAtOnce, limitVXLAN, revokeKeys}

@@ -19,6 +19,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/up/encrypt"
 )
 
 // A recovery turns the cluster's backup into an unfinished one, whose first server restores the snapshot. The user's consent to erase a
@@ -195,7 +196,11 @@ func (r *run) dropLostObjects() {
 		}
 	}
 	b.remove("Secret", clustersecret.RecordsSecretName(r.name))
-	for _, record := range []string{controlplanev1.InPlaceUpdateAnnotation, controlplanev1.RemediationInProgressAnnotation} {
+	records := []string{controlplanev1.InPlaceUpdateAnnotation, controlplanev1.RemediationInProgressAnnotation}
+	if encrypt.IsUnfinished(b.controlPlane) {
+		records = append(records, controlplanev1.EncryptionStepAnnotation, clusterv1.PausedAnnotation)
+	}
+	for _, record := range records {
 		unstructured.RemoveNestedField(b.controlPlaneFields(), "metadata", "annotations", record)
 	}
 	unstructured.RemoveNestedField(b.controlPlaneFields(), "spec", "restore")

@@ -119,13 +119,23 @@ func (r *run) listStaleObjects(ctx context.Context, namespace string) (stale []m
 		}
 		for _, object := range list.Items {
 			isOwn := object.Labels[clusterv1.ClusterNameLabel] == r.name && slices.Contains(replaced, kind)
-			if isOwn || slices.Contains(lost, kind.Kind+"/"+object.Name) || b.find(kind.Kind, object.Name) != nil {
-				object.SetGroupVersionKind(kind)
+			object.SetGroupVersionKind(kind)
+			if isOwn || slices.Contains(lost, kind.Kind+"/"+object.Name) || b.replaces(&object) {
 				stale = append(stale, object)
 			}
 		}
 	}
 	return stale, nil
+}
+
+// replaces reports whether the backup has a successor for an object of the snapshot. Nothing is restored into a previous namespace, so
+// a Secret or a ConfigMap that an application may share stays there.
+func (b *blueprint) replaces(object *metav1.PartialObjectMetadata) bool {
+	isData := object.GroupVersionKind().Group == ""
+	isOfHost := slices.ContainsFunc(b.hosts, func(h *infrav1.KThreesSSHHost) bool { return hostSecretName(h) == object.Name })
+	isOfCluster := isOfHost || object.Labels[clusterv1.ClusterNameLabel] == b.cluster.Name
+	mayBeShared := object.Namespace != b.cluster.Namespace && isData && !isOfCluster
+	return b.find(object.Kind, object.Name) != nil && !mayBeShared
 }
 
 // listLostObjects returns KIND/NAME for the hosts in the cluster's pools, and for the Secrets that the providers have written for it.

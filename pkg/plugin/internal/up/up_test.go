@@ -170,6 +170,9 @@ func TestUp_WarnsWhileTheClusterDoesNotEncryptItsSecrets(t *testing.T) {
 	output := s.up(s.editManifest("    serverConfig:\n", "    serverConfig:\n      secretsEncryption: false\n") + "--servers pi1")
 	assert.Contains(t, output, "Warning: the manifest turns secrets encryption off")
 	assert.Contains(t, s.up(""), "as secret as its keys")
+	assert.Contains(t, s.refuse("--yes"), "needs all servers")
+	_, err := s.upUntil("--servers pi1 --yes", "")
+	assert.ErrorContains(t, err, "the control plane's spec turns that off")
 }
 
 func TestUp_NeverInitializesAClusterTwice(t *testing.T) {

@@ -20,9 +20,6 @@ import (
 	"github.com/capk3s/capk3s/internal/spec/encryption"
 )
 
-// StepAnnotation is on the control plane while the procedure is unfinished. It has the number of the current step.
-const StepAnnotation = "controlplane.cluster.x-k8s.io/k3s-encryption-step"
-
 // Manual is the procedure's page.
 const Manual = "https://github.com/capk3s/capk3s/blob/main/docs/SECURITY.md#encrypt-the-secrets-of-an-existing-cluster"
 
@@ -65,7 +62,7 @@ type Procedure struct {
 
 // IsUnfinished reports whether the procedure has begun and not ended.
 func IsUnfinished(controlPlane *controlplanev1.KThreesControlPlane) bool {
-	return metav1.HasAnnotation(controlPlane.ObjectMeta, StepAnnotation)
+	return metav1.HasAnnotation(controlPlane.ObjectMeta, controlplanev1.EncryptionStepAnnotation)
 }
 
 // Run begins or resumes the procedure. Before it begins, the caller must call [Procedure.Check] and save a snapshot.
@@ -110,7 +107,7 @@ func currentStep(controlPlane *controlplanev1.KThreesControlPlane) int {
 	if encryption.Enabled(&controlPlane.Spec.KThreesConfigSpec) {
 		return specStep // The user may have done the remaining steps by hand.
 	}
-	recorded, _ := strconv.Atoi(controlPlane.Annotations[StepAnnotation]) // Without the annotation, the procedure begins.
+	recorded, _ := strconv.Atoi(controlPlane.Annotations[controlplanev1.EncryptionStepAnnotation]) // Without the annotation, the procedure begins.
 	return min(max(recorded, firstStep), specStep)
 }
 
@@ -134,7 +131,7 @@ func (p *Procedure) change(ctx context.Context, edit func(*controlplanev1.KThree
 func (p *Procedure) record(ctx context.Context, step int) error {
 	return p.Await(ctx, titleOf(step), func() error {
 		return p.change(ctx, func(controlPlane *controlplanev1.KThreesControlPlane) {
-			metav1.SetMetaDataAnnotation(&controlPlane.ObjectMeta, StepAnnotation, strconv.Itoa(step))
+			metav1.SetMetaDataAnnotation(&controlPlane.ObjectMeta, controlplanev1.EncryptionStepAnnotation, strconv.Itoa(step))
 			metav1.SetMetaDataAnnotation(&controlPlane.ObjectMeta, clusterv1.PausedAnnotation, "true")
 		})
 	})
@@ -144,7 +141,7 @@ func (p *Procedure) record(ctx context.Context, step int) error {
 func (p *Procedure) endPause(ctx context.Context, state string) error {
 	return p.Await(ctx, state, func() error {
 		return p.change(ctx, func(controlPlane *controlplanev1.KThreesControlPlane) {
-			delete(controlPlane.Annotations, StepAnnotation)
+			delete(controlPlane.Annotations, controlplanev1.EncryptionStepAnnotation)
 			delete(controlPlane.Annotations, clusterv1.PausedAnnotation)
 		})
 	})

@@ -24,7 +24,7 @@ func (c *cluster) requireEncrypted() {
 	}
 	assert.Empty(t, c.warnings)
 	controlPlane := c.controlPlane()
-	assert.NotContains(t, controlPlane.Annotations, StepAnnotation)
+	assert.NotContains(t, controlPlane.Annotations, controlplanev1.EncryptionStepAnnotation)
 	assert.NotContains(t, controlPlane.Annotations, clusterv1.PausedAnnotation)
 	assert.Equal(t, new(true), controlPlane.Spec.KThreesConfigSpec.ServerConfig.SecretsEncryption)
 	assert.Equal(t, []bootstrapv1.File{{Path: "/etc/own"}}, controlPlane.Spec.KThreesConfigSpec.Files)
@@ -81,7 +81,7 @@ func TestRun_ChangesNoServerIfTheUserHasFinishedByHand(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, 1)
 	c.edit(func(controlPlane *controlplanev1.KThreesControlPlane) {
-		metav1.SetMetaDataAnnotation(&controlPlane.ObjectMeta, StepAnnotation, "3")
+		metav1.SetMetaDataAnnotation(&controlPlane.ObjectMeta, controlplanev1.EncryptionStepAnnotation, "3")
 		controlPlane.Spec.KThreesConfigSpec.ServerConfig.SecretsEncryption = new(true)
 	})
 	require.NoError(t, c.runUntil(0))
