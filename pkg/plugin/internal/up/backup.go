@@ -122,7 +122,7 @@ func (r *run) writeBackup(ctx context.Context) error {
 		// Every later command would fail on that file.
 		return errors.Join(err, os.Remove(file))
 	}
-	if spec := written.serverSpec(); !encryption.Enabled(spec) && !k3s.UsesDatastore(spec) {
+	if spec := written.recordedSpec(); !encryption.Enabled(spec) && !k3s.UsesDatastore(spec) {
 		r.progress.warn("the cluster does not encrypt its Secrets. %s To change that, see %s", snapshotsHaveKeys, encrypt.Manual)
 	}
 	r.written, r.live = written, live

@@ -9,6 +9,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/internal/localvolume"
@@ -22,10 +23,15 @@ This command can encrypt them. It pauses the control plane, and restarts K3s twi
 some servers cannot read Secrets for a few minutes. Suspend any tool that applies the control plane from Git.
 `
 
+// recordedSpec returns the servers' spec with the cluster's recorded default for secrets encryption.
+func (b *blueprint) recordedSpec() *bootstrapv1.KThreesConfigSpec {
+	return encryption.ApplyRecord(b.controlPlane, b.serverSpec())
+}
+
 // offerEncryption encrypts the Secrets of a cluster that stores them in clear text, if the user confirms that. It follows the backup,
 // so that neither a prompt nor a refusal keeps new hosts out of that file.
 func (r *run) offerEncryption(ctx context.Context) error {
-	switch spec := r.written.serverSpec(); {
+	switch spec := r.written.recordedSpec(); {
 	case encryption.Enabled(spec) || k3s.UsesDatastore(spec):
 		return nil
 	case !encrypt.IsWanted(spec) && r.yes:
@@ -53,6 +59,7 @@ func (r *run) offerEncryption(ctx context.Context) error {
 	if err := r.runEncryption(ctx, procedure); err != nil {
 		return err
 	}
+	// The operator dates the encryption at its next reconcile, and refuses to restore an older snapshot.
 	if err := r.awaitCluster(ctx); err != nil {
 		return err
 	}

@@ -39,7 +39,7 @@ func (p *Procedure) Check(ctx context.Context) error {
 	switch {
 	case err != nil:
 		return err
-	case !IsWanted(&controlPlane.Spec.KThreesConfigSpec):
+	case !IsWanted(encryption.ApplyRecord(controlPlane, &controlPlane.Spec.KThreesConfigSpec)):
 		return errors.New("the control plane's spec decides the setting")
 	case annotations.HasPaused(controlPlane):
 		return errors.New("the control plane is paused")
