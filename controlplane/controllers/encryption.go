@@ -9,6 +9,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/collections"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
 	"github.com/capk3s/capk3s/internal/spec/encryption"
 	"github.com/capk3s/capk3s/internal/spec/speccheck"
@@ -57,15 +58,20 @@ func (s *scope) encryption() (record encryption.Record, settled bool) {
 	}
 	spec := s.resolvedSpec()
 	setting := encryption.Setting(spec)
+	hasNeverServed := !s.record.Served && !s.record.Reinit
+	enabledByDefault := record.Enabled && setting == nil && !record.Since.IsZero()
 	switch {
 	case !found:
 		return encryption.Choose(setting, s.initialData(), s.now), false
+	case enabledByDefault && s.tokenSupplied && hasNeverServed && len(s.Machines) == 0:
+		// The token was replaced after the choice, so it may open existing data.
+		return encryption.Choose(nil, encryption.UnknownData, s.now), true
 	case !s.awaitsFirstServer() || record.Conflict(setting) == "":
 		return record, true
 	case !k3s.UsesDatastore(spec):
 		// The first server is replaced together with its data.
 		return encryption.NewRecord(*setting, s.now), true
-	case !s.record.Served && !s.record.Reinit:
+	case hasNeverServed:
 		return record.Correct(setting, s.now), true
 	}
 	return record, true
@@ -140,6 +146,19 @@ func (s *scope) checkEncryption(in speccheck.Input) (result speccheck.Result) {
 		result.Errors = []string{conflict}
 	}
 	return result
+}
+
+// encryptionFitsServers fails while the spec has a setting that is only for the snapshot of a restore. SpecValid accepts that setting,
+// so a rejected restore would otherwise start a rollout.
+func encryptionFitsServers(s *scope) *refusal.Error {
+	if !s.restoreIsPending() {
+		return nil
+	}
+	record, _ := s.encryption()
+	if conflict := record.Conflict(encryption.Setting(s.resolvedSpec())); conflict != "" {
+		return refusal.New(controlplanev1.SpecInvalidReason, "%s", conflict)
+	}
+	return nil
 }
 
 // snapshotFitsEncryption fails if the snapshot to restore is known to have a different setting than a new server would get. Otherwise

@@ -175,6 +175,12 @@ func TestEncryption_ExistingClustersKeepTheirSetting(t *testing.T) {
 			recordEncryption(s, assumed)
 			setEncryption(s, true)
 		}, nowOn, false},
+		"a token that was supplied after the choice": {0, func(s *scope) {
+			useDatabase(s)
+			initialized(s, abandoned)
+			recordEncryption(s, on)
+			s.tokenSupplied = true
+		}, assumed, false},
 		"true before etcd has data": {0, func(s *scope) { initialized(s, abandoned); recordEncryption(s, off); setEncryption(s, true) }, nowOn, false},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -235,6 +241,29 @@ func TestDecide_RestoresOnlyASnapshotWithTheServersEncryption(t *testing.T) {
 			assert.NotNil(t, decide(s).create)
 		})
 	}
+}
+
+func TestDecide_StartsNoRolloutWithTheEncryptionOfARejectedRestore(t *testing.T) {
+	s := testScope(3)
+	encryptServers(s)
+	recordEncryption(s, encryption.NewRecord(true, testTime))
+	setEncryption(s, false)
+	requestRestore(s, testTime)
+	s.restore.EndpointResponds = true
+	conditions.Set(s.ControlPlane, specValidCondition(s, nil))
+	p := decide(s)
+	assert.Nil(t, p.create)
+	assert.Nil(t, p.delete)
+}
+
+func TestDecide_RestoresAnEncryptedSnapshotAfterAnUnencryptedOne(t *testing.T) {
+	s := newLostCluster(3)
+	recordEncryption(s, encryption.NewRecord(false, testTime))
+	s.ControlPlane.Spec.Restore.Snapshot = fmt.Sprint("/on-demand-m0-", testTime.Unix()-1)
+	setEncryption(s, true)
+	conditions.Set(s.ControlPlane, specValidCondition(s, nil))
+	require.NotNil(t, decide(s).record)
+	assert.True(t, decide(s).record.Restores())
 }
 
 func TestEncryption_FollowsTheRestoredServerOnceItServes(t *testing.T) {

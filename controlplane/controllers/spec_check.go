@@ -155,7 +155,9 @@ func replicasProblem(s *scope) []string {
 }
 
 // specValid fails if no server can be created from the spec, or if such a server could not join the cluster.
-func specValid(s *scope) *refusal.Error { return cmp.Or(specAccepted(s), specFitsServers(s)) }
+func specValid(s *scope) *refusal.Error {
+	return cmp.Or(specAccepted(s), specFitsServers(s), encryptionFitsServers(s))
+}
 
 func specAccepted(s *scope) *refusal.Error {
 	if conditions.GetReason(s.ControlPlane, controlplanev1.SpecValidCondition) != controlplanev1.SpecInvalidReason {

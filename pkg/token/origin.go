@@ -2,6 +2,8 @@ package token
 
 import (
 	"context"
+	"crypto/sha256"
+	"fmt"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -16,5 +18,10 @@ func IsSupplied(ctx context.Context, keeper clustersecret.Keeper) (bool, error) 
 	if err != nil {
 		return false, client.IgnoreNotFound(err)
 	}
-	return secret.Annotations[controlplanev1.TokenGeneratedForAnnotation] != string(keeper.EffectiveOwner().Object.GetUID()), nil
+	return secret.Annotations[controlplanev1.TokenGeneratedForAnnotation] != origin(keeper, secret.Data[serverKey]), nil
+}
+
+// origin includes a hash of the token, because kubectl apply keeps the annotation when it replaces the token.
+func origin(keeper clustersecret.Keeper, server []byte) string {
+	return fmt.Sprintf("%s/%.8x", keeper.EffectiveOwner().Object.GetUID(), sha256.Sum256(server))
 }

@@ -254,7 +254,7 @@ func (r *reconciler) store(ctx context.Context, old *corev1.Secret, token Token,
 	}
 	r.annotate(signature)
 	if event == CreatedEvent {
-		r.Annotations[controlplanev1.TokenGeneratedForAnnotation] = string(r.EffectiveOwner().Object.GetUID())
+		r.Annotations[controlplanev1.TokenGeneratedForAnnotation] = origin(r.Keeper, []byte(token.Server))
 	}
 	stored := old != nil
 	if stored {

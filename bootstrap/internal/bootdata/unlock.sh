@@ -54,6 +54,11 @@ restart() {
 	fi
 }
 
+# Without systemd, no timer renews the certificate, and an expired one would lock the worker out.
+needs_renewal() {
+	! command -v systemctl >/dev/null && [ ! -e /etc/rancher/k3s/no-renewal ] && [ -n "$(find "$certificate" -mtime +310 2>/dev/null)" ]
+}
+
 user=
 registered=false
 checks=0
@@ -69,6 +74,11 @@ while [ -e "$0" ]; do
 		fi
 		registered=false
 		checks=0
+	fi
+	if $registered && needs_renewal; then
+		echo "Restarting K3s, because its certificate will expire"
+		registered=false
+		restart
 	fi
 	checks=$((checks + 1))
 	if $registered || [ $checks -gt 100 ]; then

@@ -117,6 +117,19 @@ func TestUnlock_RejoinsAfterARestoreOnceTheTokenIsReopened(t *testing.T) {
 	require.Equal(t, []string{"60", "60", "60", "3", "3", "60", "60"}, strings.Fields(c.Read("/root/delays")))
 }
 
+func TestUnlock_RenewsAnOldCertificateWithoutSystemd(t *testing.T) {
+	t.Parallel()
+	c, m := interruptedWorker(t)
+	c.Write("/root/node", "", 0o600)
+	write(t, c, m)
+	c.Hide("systemctl")
+	c.Command("rc-service", `echo "$*" >>/root/restarts; attempt`)
+	const age = "test ! -e /root/restarts && touch -d '311 days ago' " + dataDir + "/agent/server-ca.crt " + kubeletCertificate
+	runUnlock(t, c, age, "true", "true")
+	require.Equal(t, "k3s-agent restart\n", c.Read("/root/restarts"))
+	require.Equal(t, "renewed\n", c.Read(kubeletCertificate))
+}
+
 func TestScript_InstallsTheUnlockServiceWithOpenRC(t *testing.T) {
 	t.Parallel()
 	c, m := interruptedWorker(t)

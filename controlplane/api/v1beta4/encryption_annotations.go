@@ -4,6 +4,6 @@ package v1beta4
 // default of serverConfig.secretsEncryption.
 const SecretsEncryptionAnnotation = "controlplane.cluster.x-k8s.io/k3s-secrets-encryption"
 
-// TokenGeneratedForAnnotation on the token Secret holds the UID of the control plane for which the token was generated. Any other
-// token may open existing data.
+// TokenGeneratedForAnnotation on the token Secret holds the UID of the control plane for which the token was generated, and a hash
+// of that token. Any other token may open existing data.
 const TokenGeneratedForAnnotation = "controlplane.cluster.x-k8s.io/k3s-token-generated-for"

@@ -22,6 +22,9 @@ const (
 	// a move, an outage or the wait for a host does not use up the limit.
 	maxExtensions = int(2 * time.Hour / extensionInterval)
 
+	// maxWaits limits the time before a Machine has its provider ID to a week. Some providers set no ID if the bootstrap fails.
+	maxWaits = int(7 * 24 * time.Hour / extensionInterval)
+
 	// rejoinAdvice is for a worker whose machine lacks the service capk3s-unlock. The servers ignore a reopened token while K3s has
 	// a valid certificate.
 	rejoinAdvice = "If the worker does not rejoin within two minutes, remove agent/client-kubelet.crt from the machine's K3s data " +
@@ -36,6 +39,9 @@ type state struct {
 
 	// Extensions counts how often Expires was set while waiting for the Node of a provisioned machine.
 	Extensions int `json:"extensions,omitempty"`
+
+	// Waits counts how often Expires was set before the Machine had a provider ID.
+	Waits int `json:"waits,omitempty"`
 
 	// Joined is true once the Machine has had a Node.
 	Joined bool `json:"joined,omitempty"`
@@ -106,25 +112,32 @@ func planToken(machine *clusterv1.Machine, s state, now time.Time) plan {
 
 // planJoining plans the token of a Machine that has never had a Node. reopenedUntil is zero if the token is not reopened.
 func planJoining(machine *clusterv1.Machine, s state, reopenedUntil, now time.Time) plan {
-	if s.Extensions < maxExtensions && !now.Before(nextExtension(s)) {
+	// A Machine without a provider ID may be waiting for a host or for quota, which can take days.
+	isProvisioned := machine.Spec.ProviderID != ""
+	if s.mayExtend(isProvisioned) && !now.Before(nextExtension(s)) {
 		s.Expires = now.Add(lifetime).UTC().Truncate(time.Second)
-		// A Machine without a provider ID may be waiting for a host or for quota, which can take days.
-		if machine.Spec.ProviderID != "" {
+		if isProvisioned {
 			s.Extensions++
+		} else {
+			s.Waits++
 		}
 	}
 	if reopenedUntil.After(s.Expires) {
 		s.Expires = reopenedUntil
 	}
 	if !s.Expires.After(now) {
-		return plan{s, blocked(bootstrapv1.JoinTokenExpiredReason, "The join token has expired, because the Node did not join within two hours. "+
+		return plan{s, blocked(bootstrapv1.JoinTokenExpiredReason, "The join token has expired, because the Node did not join in time. "+
 			"Delete the Machine so that it is replaced, or reopen the token for 15 minutes: %s", reopenCommand(machine))}
 	}
 	result := ready(bootstrapv1.JoinTokenValidReason, "The join token is valid, and will be revoked when the Node has joined")
-	if s.Extensions < maxExtensions {
+	if s.mayExtend(isProvisioned) {
 		result.requeueWithin(nextExtension(s).Sub(now))
 	}
 	return plan{s, result}
+}
+
+func (s state) mayExtend(isProvisioned bool) bool {
+	return s.Extensions < maxExtensions && (isProvisioned || s.Waits < maxWaits)
 }
 
 func nextExtension(s state) time.Time { return s.Expires.Add(extensionInterval - lifetime) }

@@ -19,6 +19,17 @@ func deleteNode(machine *clusterv1.Machine) {
 	})
 }
 
+func TestPlanToken_ExpiresWithoutAProviderIDUntilTheMachineGetsOne(t *testing.T) {
+	machine := &clusterv1.Machine{}
+	last := planToken(machine, state{Waits: maxWaits - 1}, start)
+	assert.Equal(t, bootstrapv1.JoinTokenValidReason, last.outcome.reason)
+
+	later := start.Add(time.Hour)
+	assert.Equal(t, bootstrapv1.JoinTokenExpiredReason, planToken(machine, last.state, later).outcome.reason)
+	machine.Spec.ProviderID = "test://late"
+	assert.Equal(t, bootstrapv1.JoinTokenValidReason, planToken(machine, last.state, later).outcome.reason)
+}
+
 func TestPlanToken_FollowsTheReopenAnnotation(t *testing.T) {
 	const valid, revoked, invalid = bootstrapv1.JoinTokenValidReason, bootstrapv1.JoinTokenRevokedReason, bootstrapv1.InvalidReopenTimeReason
 	joined := state{Joined: true}

@@ -133,7 +133,11 @@ var errPreviousServers = errors.New("the control plane endpoint routes to a serv
 // probe returns nil if the first server, or the server that restores a snapshot, accepts requests.
 func probe(ctx context.Context, supervisor Supervisor, q Query) error {
 	if q.Phase == initialization.Starting {
-		return supervisor.HasNode(ctx)
+		if err := supervisor.HasNode(ctx); err != nil || !q.ExternalDatastore {
+			return err
+		}
+		// An existing datastore already has Nodes. A server that cannot decrypt its Secrets does not become ready.
+		return supervisor.Ready(ctx)
 	}
 	members, err := supervisor.Members(ctx)
 	if err != nil {

@@ -153,8 +153,8 @@ func (in Input) conflict() (message string, certain bool) {
 	spec := in.effectiveSpec()
 	for _, server := range slices.Backward(in.Servers) {
 		running := in.specOf(server)
-		if in.Restores && !encryption.OfServer(spec).Enabled {
-			running.ServerConfig.SecretsEncryption = new(false)
+		if in.Restores {
+			running.ServerConfig.SecretsEncryption = new(encryption.OfServer(spec).Enabled)
 		}
 		key, found := k3s.ConflictingKey(running, spec)
 		if !found {
