@@ -10,14 +10,16 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 )
 
-func TestReconcile_ClearsGuestInfoOnlyOnVSphere(t *testing.T) {
+func TestReconcile_ProtectsOnlyTheProvidersCopyOfTheUserData(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t).complete().initialize()
-	for kind, clears := range map[string]bool{"VSphereMachine": true, "AWSMachine": false} {
+	for _, kind := range []string{"VSphereMachine", "AWSMachine"} {
 		config := f.machine(strings.ToLower(kind), bootstrapv1.RoleJoin, func(machine *clusterv1.Machine, _ *bootstrapv1.KThreesConfig) {
 			machine.Spec.InfrastructureRef.Kind = kind
 		})
 		f.mustReconcile(config)
-		assert.Equal(t, clears, strings.Contains(string(f.secret(config).Data["value"]), "guestinfo"), kind)
+		data := string(f.secret(config).Data["value"])
+		assert.Equal(t, kind == "VSphereMachine", strings.Contains(data, "preK3sCommands/guestinfo"), kind)
+		assert.Equal(t, kind == "AWSMachine", strings.Contains(data, "preK3sCommands/aws"), kind)
 	}
 }

@@ -120,6 +120,7 @@ func assemble(s *scope, node *nodeconfig.Node) (bootdata.Machine, error) {
 	m.BackdatePasswords = s.tokenWasRotated
 	m.DockerProvider = s.owner.onDocker()
 	m.VSphere = s.owner.infrastructure == "VSphereMachine"
+	m.AWS = s.owner.infrastructure == "AWSMachine"
 	// Disable file compression for the Docker provider, which cannot decompress files. On a cloud that limits the user data size,
 	// extend compression to files that contain text from the spec.
 	m.PlainFiles = m.DockerProvider

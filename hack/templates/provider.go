@@ -70,6 +70,9 @@ type provider struct {
 		ClusterName string `yaml:"clusterName"`
 		// AddonEdits replaces texts in the ClusterResourceSet's manifests, where the class has different names than the plain template.
 		AddonEdits map[string]string `yaml:"addonEdits"`
+		// WithoutDefault lists the variables that a Cluster must set, although the template has a default. Changing a class' default
+		// would replace the Machines of a manifest that omits the variable.
+		WithoutDefault []string `yaml:"withoutDefault"`
 		// Revisions are added to the names of the infrastructure templates. Providers refuse changes of those, so raise a number
 		// whenever a template differs from that of the last release.
 		Revisions struct {

@@ -46,6 +46,9 @@ func (c *class) variable(found string) *variable {
 		}
 		added.Example = strings.TrimSpace(string(encode(&example)))
 	}
+	if slices.Contains(c.Class.WithoutDefault, parts[1]) {
+		added.Default, added.Example = "", added.Default
+	}
 	c.Variables = append(c.Variables, added)
 	return added
 }

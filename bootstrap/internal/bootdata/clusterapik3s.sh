@@ -2,6 +2,10 @@
 # Shell options and IFS are reset between preK3sCommands and postK3sCommands, because they would break bootstrap.sh.
 # shellcheck source=/dev/null # The user's commands exist only on the machine.
 case $boot_command in
+pre*/[a-z]*)
+	# A generated command must not replace the options that the user's commands have set.
+	. "$boot_file"
+	;;
 pre*)
 	. "$boot_file"
 	boot_options=$-

@@ -7,9 +7,10 @@ kept=/etc/cloud/cloud.cfg.d/99-capk3s.cfg
 
 # cloud-init reads the user data at each boot, for settings such as bootcmd and hostname. Without it, a reboot could rename the Node.
 # This keeps the keys of cloudConfig.additionalConfig. cloud-init has formatted its copy, so only a top-level key starts in column 1.
+# The key network has no effect in user data, but would override the metadata in this file.
 keep_settings() {
 	[ -e "$cloud_config" ] && [ ! -e "$kept" ] || return 0
-	settings=$(awk '/^[^ -]/ { keep = !/^(#|[.][.][.]$|write_files:|runcmd:)/ } keep' "$cloud_config") || return
+	settings=$(awk '/^[^ -]/ { keep = !/^(#|[.][.][.]$|write_files:|runcmd:|network:)/ } keep' "$cloud_config") || return
 	[ -n "$settings" ] || return 0
 	umask 077
 	mkdir -p "${kept%/*}" && printf '%s\n' "$settings" >"$kept.new" && sync && mv "$kept.new" "$kept" && sync

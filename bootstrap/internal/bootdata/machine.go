@@ -156,6 +156,9 @@ type Machine struct {
 	// VSphere is true if the machine receives its bootstrap data through vSphere's guestinfo.
 	VSphere bool
 
+	// AWS is true for an AWSMachine, whose image may copy the bootstrap data to a file that all users can read.
+	AWS bool
+
 	// ExistingHost is nil unless the bootstrap data runs over SSH, on a host that outlives its Machine.
 	ExistingHost *Claim
 }
@@ -268,6 +271,9 @@ func (m Machine) generatedFiles() ([]File, error) {
 	if m.VSphere {
 		files = append(files, m.guestInfoFiles()...)
 	}
+	if m.AWS {
+		files = append(files, SecretFile(Dir+"/preK3sCommands/aws", []byte(protectAWSCopy)))
+	}
 	files = append(files, m.snapshotDirFiles()...)
 	files = append(files, m.uninstallFiles()...)
 	files = append(files, m.commandFiles(Dir+"/postK3sCommands", m.PostCommands)...)
@@ -288,3 +294,6 @@ func (m Machine) dropIn() File {
 	noRejoin := "[Service]\nExecStartPre=/bin/sh -c '! test -e " + m.tombstone() + "'\n"
 	return File{Path: dropInPath, Content: []byte(unit + "\n" + noRejoin)}
 }
+
+// protectAWSCopy protects the directory, because image-builder's datasource for AWS Secrets Manager can write the file again at a boot.
+const protectAWSCopy = "[ ! -e /etc/cloud/cloud.cfg.d/99_kubeadm_bootstrap.cfg ] || chmod 700 /etc/cloud/cloud.cfg.d\n"

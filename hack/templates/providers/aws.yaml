@@ -53,6 +53,7 @@ cloudController:
       node-role.kubernetes.io/control-plane: "true"
 class:
   revisions: {machines: 2}
+  withoutDefault: [AWS_SKIP_SECRETS_MANAGER]
 examples:
   AWS_REGION: eu-central-1
   AWS_AMI_ID: ami-0123456789abcdef0

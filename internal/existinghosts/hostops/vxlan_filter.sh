@@ -32,7 +32,11 @@ is_wanted() {
 wanted_rules() {
 	grep -q "$2" "$directory/hosts" && command -v "$1" >/dev/null || return 0
 	[ "$1" = iptables ] || [ -e /proc/net/if_inet6 ] || return 0
-	printf '%s\n' "$peers" | awk '$3 ~ /^flannel/ && $4 == "dst" { print $5 }' | sort -u - "$directory/hosts" | sed -n "/$2/s/.*/-A $chain -s & -j RETURN/p"
+	{
+		printf '%s\n' "$peers" | awk '$3 ~ /^flannel/ && $4 == "dst" { print $5 }'
+		# The user writes this file, for example for a router that masquerades a node.
+		grep -Exs '[0-9a-fA-F.:]+(/[0-9]+)?' "$directory/admit"
+	} | sort -u - "$directory/hosts" | sed -n "/$2/s|.*|-A $chain -s & -j RETURN|p"
 	echo "-A $chain -j DROP"
 }
 

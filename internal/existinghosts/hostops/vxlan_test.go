@@ -161,6 +161,11 @@ func TestLimitVXLAN_AdmitsOnlyTheClusterUntilTheCleanup(t *testing.T) {
 			h.run(fmt.Sprintf(peers, "del"))
 			h.awaitAdmitted(onlyListed, "that node has left")
 
+			h.Write(OwnDirectory+"/vxlan/admit", "# router\n192.0.2.13/32\n2001:db8::13\n")
+			h.awaitAdmitted(withNewPeer, "the user has admitted a router")
+			h.Remove(OwnDirectory + "/vxlan/admit")
+			h.awaitAdmitted(onlyListed, "the user has removed it")
+
 			eachFamily("-t mangle -F")
 			eachFamily("-I INPUT -j ACCEPT")
 			h.awaitAdmitted(onlyListed, "a firewall was reloaded")
