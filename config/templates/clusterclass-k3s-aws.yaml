@@ -75,7 +75,7 @@ spec:
     schema:
       openAPIV3Schema:
         type: boolean
-        default: false
+        example: false
   - name: controlPlaneDiskGiB
     required: true
     schema:

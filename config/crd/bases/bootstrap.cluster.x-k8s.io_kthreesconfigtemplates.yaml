@@ -3799,7 +3799,8 @@ spec:
                       joinToken:
                         description: |-
                           joinToken selects a worker's token. Shared is the cluster's agent token. PerMachine is a token that is revoked when the Node
-                          has joined; servers and MachinePools cannot use it. Defaults to Shared.
+                          has joined; servers, MachinePools and workers of other control plane providers cannot use it. Defaults to PerMachine for a
+                          new worker Machine that can use it and is not on an existing host, and otherwise to Shared.
                           See https://github.com/capk3s/capk3s/blob/main/docs/worker-tokens.md
                         enum:
                         - Shared
