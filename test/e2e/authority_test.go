@@ -6,6 +6,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
+	"strings"
 	"time"
 
 	"github.com/stretchr/testify/assert"
@@ -14,7 +15,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/test/envtest/authority"
 )
 
@@ -60,10 +60,9 @@ func (c *cluster) requireUserCAs(cas userCAs) {
 	machines, knowing := c.machines(), 0
 	for _, machine := range machines {
 		withToken(c.t, c.secret(*machine.Spec.Bootstrap.DataSecretName).Data["value"], func(token string) string {
-			hash, _, _, err := k3s.ParseToken(token)
-			assert.NoError(c.t, err)
-			if hash != "" {
-				assert.Equalf(c.t, cas.hash, hash, "what Machine %s knows the CA by", machine.Name)
+			// A worker's own token has no user, so it has only this prefix in common with a server's token.
+			if prefix, _, hasHash := strings.Cut(token, "::"); hasHash {
+				assert.Equalf(c.t, "K10"+cas.hash, prefix, "the CA hash in the token of Machine %s", machine.Name)
 				knowing++
 			}
 			return token
