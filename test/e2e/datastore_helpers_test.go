@@ -63,6 +63,7 @@ func (c *cluster) requireNoEtcd() {
 	require.Contains(c.t, healthy.Message, "external datastore")
 	for _, machine := range c.machines() {
 		require.Nil(c.t, conditions.Get(&machine, controlplanev1.MachineEtcdMemberHealthyCondition), machine.Name)
+		delete(machine.Annotations, controlplanev1.DiskHookAnnotation) // Local volumes are protected with every datastore.
 		for key := range machine.Annotations {
 			require.NotContains(c.t, key, clusterv1.PreTerminateDeleteHookAnnotationPrefix, machine.Name)
 		}
