@@ -55,12 +55,12 @@ linters:
         # The token and CA packages are below the code that renders bootstrap data.
         keys:
           list-mode: lax
-          files: ["${base-path}/pkg/certs/**", "${base-path}/pkg/clustersecret/**", "${base-path}/pkg/initialization/**", "${base-path}/pkg/k3s/**", "${base-path}/pkg/token/**", "!$test"]
+          files: ["${base-path}/pkg/certs/**", "${base-path}/pkg/clustersecret/**", "${base-path}/internal/initialization/**", "${base-path}/pkg/k3s/**", "${base-path}/pkg/token/**", "!$test"]
           deny:
             - pkg: github.com/capk3s/capk3s/bootstrap/rendered
             - pkg: github.com/capk3s/capk3s/internal/spec/speccheck
-            - pkg: github.com/capk3s/capk3s/pkg/outdated
-            - pkg: github.com/capk3s/capk3s/pkg/plugin
+            - pkg: github.com/capk3s/capk3s/internal/outdated
+            - pkg: github.com/capk3s/capk3s/plugin
         # These packages serve control planes with and without Machines.
         any-owner:
           list-mode: lax
@@ -72,13 +72,13 @@ linters:
         # The plugin's commands do not import each other. Only "up" is composed of other commands.
         plugin-commands:
           list-mode: lax
-          files: ["${base-path}/pkg/plugin/internal/**", "!${base-path}/pkg/plugin/internal/up/**"]
+          files: ["${base-path}/plugin/internal/**", "!${base-path}/plugin/internal/up/**"]
           allow:
-            - github.com/capk3s/capk3s/pkg/plugin/internal/cli
-            - github.com/capk3s/capk3s/pkg/plugin/internal/output
-            - github.com/capk3s/capk3s/pkg/plugin/internal/target
+            - github.com/capk3s/capk3s/plugin/internal/cli
+            - github.com/capk3s/capk3s/plugin/internal/output
+            - github.com/capk3s/capk3s/plugin/internal/target
           deny:
-            - pkg: github.com/capk3s/capk3s/pkg/plugin/internal/
+            - pkg: github.com/capk3s/capk3s/plugin/internal/
         # etcd performs no I/O.
         etcd:
           list-mode: lax

@@ -23,9 +23,9 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
 	"github.com/capk3s/capk3s/internal/legacy"
 	"github.com/capk3s/capk3s/internal/remote/isolation"
+	"github.com/capk3s/capk3s/internal/snapshot"
 	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/k3s"
-	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
 var (

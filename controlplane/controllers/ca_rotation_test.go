@@ -16,8 +16,8 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/lifecycle"
 	"github.com/capk3s/capk3s/internal/backoff"
+	"github.com/capk3s/capk3s/internal/initialization"
 	"github.com/capk3s/capk3s/pkg/certs"
-	"github.com/capk3s/capk3s/pkg/initialization"
 )
 
 // newRotation returns the scope of a control plane with three servers whose CAs were just replaced in the Secrets.

@@ -20,9 +20,9 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/credentials"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/internal/initialization"
 	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
-	"github.com/capk3s/capk3s/pkg/initialization"
 )
 
 // reconcileDelete deletes the servers of a deleted control plane if its Cluster is deleted too, and otherwise keeps them for a

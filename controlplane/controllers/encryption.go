@@ -11,13 +11,13 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
+	"github.com/capk3s/capk3s/internal/initialization"
+	"github.com/capk3s/capk3s/internal/snapshot"
 	"github.com/capk3s/capk3s/internal/spec/encryption"
 	"github.com/capk3s/capk3s/internal/spec/speccheck"
 	"github.com/capk3s/capk3s/internal/text"
-	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
-	"github.com/capk3s/capk3s/pkg/snapshot"
 	"github.com/capk3s/capk3s/pkg/token"
 )
 

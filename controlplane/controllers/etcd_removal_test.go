@@ -22,7 +22,7 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
 	"github.com/capk3s/capk3s/internal/backoff"
-	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/internal/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 

@@ -16,9 +16,9 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/internal/operation"
 	"github.com/capk3s/capk3s/internal/operation/inplace"
+	"github.com/capk3s/capk3s/internal/outdated"
 	"github.com/capk3s/capk3s/internal/spec/encryption"
 	"github.com/capk3s/capk3s/internal/text"
-	"github.com/capk3s/capk3s/pkg/outdated"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 

@@ -16,7 +16,7 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
 	"github.com/capk3s/capk3s/internal/operation/inplace"
-	"github.com/capk3s/capk3s/pkg/snapshot"
+	"github.com/capk3s/capk3s/internal/snapshot"
 )
 
 const nextPatch = "v1.36.4+k3s1"

@@ -18,8 +18,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/initialization"
 	"github.com/capk3s/capk3s/pkg/certs"
-	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 

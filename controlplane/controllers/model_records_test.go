@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/internal/initialization"
 )
 
 // modelRecords tracks the user's changes to the annotations of the control plane.

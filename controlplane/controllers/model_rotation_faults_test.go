@@ -10,8 +10,8 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/nodetask"
 	"github.com/capk3s/capk3s/internal/nodetask/tokentask"
+	"github.com/capk3s/capk3s/internal/snapshot"
 	"github.com/capk3s/capk3s/pkg/k3s"
-	"github.com/capk3s/capk3s/pkg/snapshot"
 	"github.com/capk3s/capk3s/pkg/token"
 )
 

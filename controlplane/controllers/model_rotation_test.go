@@ -18,11 +18,11 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/credentials"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
+	"github.com/capk3s/capk3s/internal/initialization"
+	"github.com/capk3s/capk3s/internal/snapshot"
 	"github.com/capk3s/capk3s/pkg/certs"
-	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
-	"github.com/capk3s/capk3s/pkg/snapshot"
 	"github.com/capk3s/capk3s/pkg/token"
 )
 

@@ -13,8 +13,8 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
+	"github.com/capk3s/capk3s/internal/initialization"
 	"github.com/capk3s/capk3s/internal/spec/clusternetwork"
-	"github.com/capk3s/capk3s/pkg/initialization"
 )
 
 func TestReconcile_InheritsClusterNetworkOnce(t *testing.T) {

@@ -10,11 +10,11 @@ import (
 
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/internal/initialization"
 	"github.com/capk3s/capk3s/internal/nodetask"
 	"github.com/capk3s/capk3s/internal/operation/inplace"
-	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/internal/outdated"
 	"github.com/capk3s/capk3s/pkg/k3s"
-	"github.com/capk3s/capk3s/pkg/outdated"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 

@@ -11,7 +11,7 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/restore"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
-	"github.com/capk3s/capk3s/pkg/snapshot"
+	"github.com/capk3s/capk3s/internal/snapshot"
 )
 
 // requestedRestore returns spec.restore if the request has not been processed yet, or nil.

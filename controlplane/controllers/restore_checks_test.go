@@ -13,9 +13,9 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/restore"
-	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/internal/initialization"
+	"github.com/capk3s/capk3s/internal/snapshot"
 	"github.com/capk3s/capk3s/pkg/k3s"
-	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
 // newDiscardingCluster returns a scope with three running servers and a request to discard them that passes every check.

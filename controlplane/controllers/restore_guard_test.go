@@ -14,9 +14,9 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
 	"github.com/capk3s/capk3s/controlplane/internal/hostpool"
 	"github.com/capk3s/capk3s/controlplane/internal/restore"
-	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/internal/initialization"
+	"github.com/capk3s/capk3s/internal/snapshot"
 	"github.com/capk3s/capk3s/pkg/k3s"
-	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
 // These are parts of the messages of package restore.

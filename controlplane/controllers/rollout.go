@@ -9,9 +9,9 @@ import (
 
 	"github.com/capk3s/capk3s/bootstrap/rendered"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/internal/outdated"
 	"github.com/capk3s/capk3s/internal/spec/speccheck"
 	"github.com/capk3s/capk3s/pkg/k3s"
-	"github.com/capk3s/capk3s/pkg/outdated"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 

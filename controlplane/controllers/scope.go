@@ -19,13 +19,13 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
 	"github.com/capk3s/capk3s/internal/backoff"
+	"github.com/capk3s/capk3s/internal/initialization"
 	"github.com/capk3s/capk3s/internal/operation/inplace"
 	"github.com/capk3s/capk3s/internal/remote/etcdprobe"
 	"github.com/capk3s/capk3s/internal/remote/isolation"
+	"github.com/capk3s/capk3s/internal/snapshot"
 	"github.com/capk3s/capk3s/internal/spec/speccheck"
-	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
-	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
 // scope holds everything that one reconcile has read. It is fully populated before the planning functions run.

@@ -11,9 +11,9 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
+	"github.com/capk3s/capk3s/internal/snapshot"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
-	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
 // snapshotBeforeDeletion is the name of the snapshots that are saved before the server with all the others is deleted.

@@ -13,7 +13,7 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/backoff"
 	"github.com/capk3s/capk3s/internal/localvolume"
-	"github.com/capk3s/capk3s/pkg/snapshot"
+	"github.com/capk3s/capk3s/internal/snapshot"
 )
 
 func snapshotOn(server, name string) snapshot.Snapshot {

@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/pkg/snapshot"
+	"github.com/capk3s/capk3s/internal/snapshot"
 )
 
 func TestSnapshotsCondition_ReportsTheLastUsableSnapshot(t *testing.T) {

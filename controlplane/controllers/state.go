@@ -9,9 +9,9 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/lifecycle"
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
 	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
+	"github.com/capk3s/capk3s/internal/initialization"
 	"github.com/capk3s/capk3s/internal/operation/inplace"
 	"github.com/capk3s/capk3s/internal/remote/etcdprobe"
-	"github.com/capk3s/capk3s/pkg/initialization"
 )
 
 // These constants identify the operations whose backoff is tracked in [lifecycle.Memory.Retries]. The removal of an etcd member is

@@ -18,12 +18,12 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
 	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
+	"github.com/capk3s/capk3s/internal/initialization"
 	"github.com/capk3s/capk3s/internal/operation"
 	"github.com/capk3s/capk3s/internal/remote/etcdprobe"
+	"github.com/capk3s/capk3s/internal/snapshot"
 	"github.com/capk3s/capk3s/pkg/certs"
-	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
-	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
 var (

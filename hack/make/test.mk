@@ -67,7 +67,7 @@ HARNESS_PACKAGES := ./test/environment/... ./test/envtest/... ./test/binaries ./
 # $(call packages,PATTERNS,EXCLUDED PATTERNS)
 packages = $(filter-out $(shell go list -e $(2)),$(shell go list -e $(1)))
 # go test starts packages in this order. The slowest come first, so that none of them runs alone at the end.
-PRODUCT_PACKAGES = ./pkg/plugin/internal/up ./pkg/plugin ./controlplane/controllers ./bootstrap/controllers ./internal/setup $(call packages,./...,./test/... ./hack/...)
+PRODUCT_PACKAGES = ./plugin/internal/up ./plugin ./controlplane/controllers ./bootstrap/controllers ./internal/setup $(call packages,./...,./test/... ./hack/...)
 REPOSITORY_PACKAGES = ./test/manifests $(call packages,./test/... ./hack/...,$(HARNESS_PACKAGES) ./test/integration)
 
 test-quick test-product: export MODEL_RUNS ?= 100
@@ -148,13 +148,13 @@ test-release: deps test-binaries release-test-inputs ## Release the operator int
 test-power-cuts: test-deps suite-binaries ## Cut the power at each step of each script that changes a host, as root
 	$(if $(IS_ROOT),,$(error $@ needs root, because it mounts loop devices. Run: sudo make $@ PATH="$$PATH"))
 	go run ./test/envtest/cmd/share $(GO_TEST) -tags e2e -count=1 -run 'PowerCut|LostWrites|LosesWrites' \
-		./test/powercut ./bootstrap/internal/... ./internal/existinghosts/... ./internal/nodetask/... ./pkg/plugin/internal/output ./pkg/plugin/internal/up
+		./test/powercut ./bootstrap/internal/... ./internal/existinghosts/... ./internal/nodetask/... ./plugin/internal/output ./plugin/internal/up
 
 # The binaries that the plugins' tests build are for this computer, because no emulator is registered with its kernel.
 .PHONY: test-arm64
 test-arm64: test-deps suite-binaries $(DOCKER_COMPONENTS) release-test-inputs ## Run the plugins' tests, and the quick start with the release's image, for arm64 under qemu-user
 	@$(BINARIES)/deps.sh arm64
-	go run ./test/envtest/cmd/share env GOARCH=arm64 $(GO_TEST) -count=1 -timeout 2h -exec 'env -u GOARCH qemu-aarch64' ./pkg/plugin/...
+	go run ./test/envtest/cmd/share env GOARCH=arm64 $(GO_TEST) -count=1 -timeout 2h -exec 'env -u GOARCH qemu-aarch64' ./plugin/...
 	EMULATED_ARCHITECTURE=arm64 $(GO_TEST_E2E) -count=1 -timeout 60m -run TestQuickStart/published $(GO_TEST_FLAGS) ./test/quickstart
 
 .PHONY: test-fleet
@@ -196,6 +196,6 @@ conformance: deps test-binaries ## Run the conformance cases against the K3s emu
 
 .PHONY: bench
 bench: deps test-binaries ## Measure bootstrap data size, idle requests, memory, one reconcile and latency (also with 1,000 offline clusters)
-	go test -run '^$$' -bench . -benchtime 1x ./bootstrap/... ./internal/remote/connections ./pkg/conversion ./infrastructure/controllers ./pkg/plugin/internal/up
+	go test -run '^$$' -bench . -benchtime 1x ./bootstrap/... ./internal/remote/connections ./internal/conversion ./infrastructure/controllers ./plugin/internal/up
 	go test -run '^$$' -bench . -benchtime 1x -timeout 30m ./test/integration
 	go test -tags e2e -run '^$$' -bench . -benchtime 1x -timeout 45m ./test/e2e/...

@@ -23,4 +23,4 @@ test-upgrade: test-deps pinned-binaries pod-binaries release-binaries ## Upgrade
 release-fixtures: test-deps pinned-binaries pod-binaries release-binaries ## Replace a release's fixtures in test/releases/testdata (RELEASE=v0.6.1)
 	@[ -n '$(RELEASE)' ] || { echo 'RELEASE is not set. Name a release, for example RELEASE=v0.6.1.' >&2; exit 2; }
 	go test -vet=off -tags $(UPGRADE_TAGS) -count=1 -timeout 60m -run '^TestCaptureFixtures$$' ./test/e2e -capture $(RELEASE)
-	go test -vet=off -count=1 -run '^TestCaptureFixtures$$' ./bootstrap/internal/existinghost ./infrastructure/controllers ./pkg/plugin/internal/up -capture $(RELEASE)
+	go test -vet=off -count=1 -run '^TestCaptureFixtures$$' ./bootstrap/internal/existinghost ./infrastructure/controllers ./plugin/internal/up -capture $(RELEASE)

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/capk3s/capk3s/pkg/plugin"
+	"github.com/capk3s/capk3s/plugin"
 )
 
 //go:embed plugin.md.tmpl

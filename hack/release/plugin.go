@@ -40,7 +40,7 @@ func (f Files) addPlugins(o Options) error {
 func (f Files) addPlugin(o Options, plugin, platform, directory string) error {
 	plain := plainPluginFile(plugin, platform)
 	binary := filepath.Join(directory, plain)
-	if err := compile(platform, "./pkg/plugin/cmd/"+plugin, binary, "-X", "github.com/capk3s/capk3s/pkg/plugin.release="+o.Version); err != nil {
+	if err := compile(platform, "./pkg/plugin/cmd/"+plugin, binary, "-X", "github.com/capk3s/capk3s/plugin.release="+o.Version); err != nil {
 		return err
 	}
 	var err error

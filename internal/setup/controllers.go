@@ -15,9 +15,9 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	controlplanecontrollers "github.com/capk3s/capk3s/controlplane/controllers"
 	infrastructurecontrollers "github.com/capk3s/capk3s/infrastructure/controllers"
+	"github.com/capk3s/capk3s/internal/eventlog"
 	"github.com/capk3s/capk3s/internal/remote/connections"
 	"github.com/capk3s/capk3s/pkg/certs"
-	"github.com/capk3s/capk3s/pkg/eventlog"
 )
 
 func addControllers(ctx context.Context, mgr ctrl.Manager, o *options) error {

@@ -15,7 +15,7 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	controlplanecontrollers "github.com/capk3s/capk3s/controlplane/controllers"
-	"github.com/capk3s/capk3s/pkg/eventlog"
+	"github.com/capk3s/capk3s/internal/eventlog"
 )
 
 // hostedRoleRetry is the interval at which the manager checks whether it has been granted the role for hosted control planes.

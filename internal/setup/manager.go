@@ -26,7 +26,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
-	"github.com/capk3s/capk3s/pkg/eventlog"
+	"github.com/capk3s/capk3s/internal/eventlog"
 )
 
 // managerName identifies the manager in logs, events and user agents.

@@ -13,9 +13,9 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/conversion"
+	"github.com/capk3s/capk3s/internal/eventlog"
 	"github.com/capk3s/capk3s/internal/legacy/v1beta3"
-	"github.com/capk3s/capk3s/pkg/conversion"
-	"github.com/capk3s/capk3s/pkg/eventlog"
 )
 
 // addFunc is a function that registers controllers with the manager.

@@ -39,7 +39,7 @@ func TestManager_ConvertsAndMigratesObjectsOfOlderVersions(t *testing.T) {
 	env.Require(t)
 	ctx, port := context.Background(), freePort(t)
 	storeIn(t, "v1beta2", nil)
-	objects := readObjects(t, "../../pkg/conversion/testdata/v1beta2.yaml", env.Namespace(t))
+	objects := readObjects(t, "../../internal/conversion/testdata/v1beta2.yaml", env.Namespace(t))
 	for _, object := range objects {
 		require.NoError(t, env.Client.Create(ctx, object), object.GetName())
 	}

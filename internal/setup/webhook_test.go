@@ -23,7 +23,7 @@ import (
 	"k8s.io/klog/v2"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
-	"github.com/capk3s/capk3s/pkg/conversion"
+	"github.com/capk3s/capk3s/internal/conversion"
 )
 
 // firstReleasesArgs are the arguments of v0.1.0's control plane Deployment, with the highest log level that it documented.

@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/capk3s/capk3s/pkg/plugin"
+	"github.com/capk3s/capk3s/plugin"
 	"github.com/capk3s/capk3s/test/programs"
 	"github.com/capk3s/capk3s/test/releases"
 )

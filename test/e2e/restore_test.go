@@ -22,9 +22,9 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/hack/checkout"
-	"github.com/capk3s/capk3s/pkg/initialization"
-	"github.com/capk3s/capk3s/pkg/plugin"
-	"github.com/capk3s/capk3s/pkg/snapshot"
+	"github.com/capk3s/capk3s/internal/initialization"
+	"github.com/capk3s/capk3s/internal/snapshot"
+	"github.com/capk3s/capk3s/plugin"
 	"github.com/capk3s/capk3s/test/environment"
 	"github.com/capk3s/capk3s/test/totals"
 )

@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/capk3s/capk3s/pkg/plugin"
+	"github.com/capk3s/capk3s/plugin"
 )
 
 // No other test may run beside this one, because it kills the control plane provider.

@@ -21,7 +21,7 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/hack/checkout"
-	"github.com/capk3s/capk3s/pkg/plugin"
+	"github.com/capk3s/capk3s/plugin"
 	"github.com/capk3s/capk3s/test/environment"
 )
 

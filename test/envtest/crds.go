@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 
 	"github.com/capk3s/capk3s/hack/checkout"
-	"github.com/capk3s/capk3s/pkg/conversion"
+	"github.com/capk3s/capk3s/internal/conversion"
 )
 
 // contractLabel is what Cluster API's kustomization adds to its CRDs: contract version and API version.

@@ -15,7 +15,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/internal/initialization"
 )
 
 // recordAnnotation stands for the annotation with the initialization record in a list of the suffixes of lost Secrets.

@@ -19,7 +19,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/legacy"
-	"github.com/capk3s/capk3s/pkg/plugin"
+	"github.com/capk3s/capk3s/plugin"
 	"github.com/capk3s/capk3s/test/releases"
 )
 

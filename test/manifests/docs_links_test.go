@@ -47,7 +47,7 @@ func TestDocs_LinksResolve(t *testing.T) {
 func TestMessages_CiteTheManualByURLsThatResolve(t *testing.T) {
 	citation := regexp.MustCompile(`(` + regexp.QuoteMeta(repositoryURL) + `)?(docs/[\w/-]+\.md)(?:#([\w-]+))?`)
 	followed := 0
-	for _, directory := range []string{".github/ISSUE_TEMPLATE", "bootstrap", "config", "controlplane", "internal", "pkg"} {
+	for _, directory := range []string{".github/ISSUE_TEMPLATE", "bootstrap", "config", "controlplane", "internal", "pkg", "plugin"} {
 		require.NoError(t, filepath.WalkDir("../../"+directory, func(path string, entry fs.DirEntry, err error) error {
 			if err != nil || entry.IsDir() || strings.HasSuffix(path, "_test.go") || strings.HasSuffix(path, ".md") {
 				return err

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/capk3s/capk3s/pkg/plugin"
+	"github.com/capk3s/capk3s/plugin"
 )
 
 func requireValid(t *testing.T, files ...string) {

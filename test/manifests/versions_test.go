@@ -23,7 +23,7 @@ func TestVersions_ManifestsOfClusterAPIK3sAreKeptAsTheyAre(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	for _, version := range []string{"v1beta1", "v1beta2"} {
-		content, err := os.ReadFile(filepath.Join(checkout.Root(), "pkg/conversion/testdata", version+".yaml"))
+		content, err := os.ReadFile(filepath.Join(checkout.Root(), "internal/conversion/testdata", version+".yaml"))
 		require.NoError(t, err)
 		namespace := env.Namespace(t)
 		for _, manifest := range decode(t, content) {

@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
-	"github.com/capk3s/capk3s/pkg/conversion"
+	"github.com/capk3s/capk3s/internal/conversion"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/test/envtest/computer"
 	"github.com/capk3s/capk3s/test/tier"

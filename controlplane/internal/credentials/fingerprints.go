@@ -1,8 +1,8 @@
 package credentials
 
 import (
+	"github.com/capk3s/capk3s/internal/initialization"
 	"github.com/capk3s/capk3s/pkg/certs"
-	"github.com/capk3s/capk3s/pkg/initialization"
 )
 
 // The functions in this file compute the CA fingerprints that are stored in [initialization.Record.Certificates]. The servedHash

@@ -13,9 +13,9 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/internal/backoff"
 	"github.com/capk3s/capk3s/internal/hosted/hostedserver"
+	"github.com/capk3s/capk3s/internal/initialization"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
-	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/token"
 )

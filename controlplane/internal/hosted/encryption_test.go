@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/internal/initialization"
 )
 
 func TestReadEncryption_ExistingClustersKeepTheirSetting(t *testing.T) {

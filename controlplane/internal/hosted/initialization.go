@@ -17,10 +17,10 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/credentials"
 	"github.com/capk3s/capk3s/controlplane/internal/records"
 	"github.com/capk3s/capk3s/internal/hosted/hostedserver"
+	"github.com/capk3s/capk3s/internal/initialization"
 	"github.com/capk3s/capk3s/internal/spec/clusternetwork"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
-	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/pkg/token"
 )

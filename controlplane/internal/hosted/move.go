@@ -9,7 +9,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/annotations"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/internal/initialization"
 )
 
 // guardMove blocks clusterctl move unless the user allows it, because a move stops the servers, leaves the volume behind, and may

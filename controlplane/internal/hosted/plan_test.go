@@ -16,8 +16,8 @@ import (
 	"sigs.k8s.io/cluster-api/util/collections"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/initialization"
 	"github.com/capk3s/capk3s/internal/spec/speccheck"
-	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/token"
 )
 

@@ -11,12 +11,12 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
+	"github.com/capk3s/capk3s/internal/initialization"
 	"github.com/capk3s/capk3s/internal/localvolume"
 	"github.com/capk3s/capk3s/internal/operation/inplace"
 	"github.com/capk3s/capk3s/internal/spec/clusternetwork"
 	"github.com/capk3s/capk3s/internal/spec/servermachine"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
-	"github.com/capk3s/capk3s/pkg/initialization"
 )
 
 // defaultNodeDeletionTimeoutSeconds is the default that Cluster API's Machine webhook sets. The desired state must use the same

@@ -12,9 +12,9 @@ import (
 	"sigs.k8s.io/cluster-api/feature"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/outdated"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/k3s"
-	"github.com/capk3s/capk3s/pkg/outdated"
 )
 
 func TestDesiredMachine_UpdatesMutableFieldsWithoutARollout(t *testing.T) {

@@ -15,7 +15,7 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
-	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/internal/initialization"
 )
 
 // kind describes one control plane annotation that is backed up in a Secret. An empty value is the same as a missing annotation.

@@ -14,9 +14,9 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
+	"github.com/capk3s/capk3s/internal/initialization"
 	"github.com/capk3s/capk3s/internal/spec/clusternetwork"
 	"github.com/capk3s/capk3s/pkg/certs"
-	"github.com/capk3s/capk3s/pkg/initialization"
 )
 
 // Facts holds the observations that are needed only while a restore is requested or in progress.

@@ -1,7 +1,7 @@
 package restore
 
 import (
-	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/internal/initialization"
 )
 
 // Phase is the progress of a restore. It is derived from the initialization record, and is not stored.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/capk3s/capk3s/controlplane/internal/hostpool"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
-	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/internal/initialization"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 

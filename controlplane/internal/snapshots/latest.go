@@ -6,10 +6,10 @@ import (
 	"time"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/snapshot"
 	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
-	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
 // BucketSearch is the result of [snapshot.Search.Newest].

@@ -7,7 +7,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
-	"github.com/capk3s/capk3s/pkg/snapshot"
+	"github.com/capk3s/capk3s/internal/snapshot"
 )
 
 var lastSnapshotTime = prometheus.NewGaugeVec(prometheus.GaugeOpts{

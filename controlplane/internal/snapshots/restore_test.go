@@ -9,8 +9,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/snapshot"
 	"github.com/capk3s/capk3s/pkg/k3s"
-	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
 func TestRestoreChecks_PassOnlyForASnapshotThatANewServerCanRead(t *testing.T) {

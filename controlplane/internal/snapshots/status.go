@@ -12,9 +12,9 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/internal/snapshot"
 	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/k3s"
-	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
 // listingDelay is the grace period for a scheduled snapshot to appear in K3s's snapshot list. It is needed because K3s scans the

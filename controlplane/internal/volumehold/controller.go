@@ -32,8 +32,8 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/cache/clusterindex"
+	"github.com/capk3s/capk3s/internal/initialization"
 	"github.com/capk3s/capk3s/internal/remote/isolation"
-	"github.com/capk3s/capk3s/pkg/initialization"
 )
 
 // controllerName identifies the controller in logs and metrics.

@@ -14,11 +14,11 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
+	"github.com/capk3s/capk3s/internal/initialization"
 	"github.com/capk3s/capk3s/internal/nodetask"
 	"github.com/capk3s/capk3s/internal/operation"
 	"github.com/capk3s/capk3s/internal/operation/inplace"
 	"github.com/capk3s/capk3s/internal/spec/speccheck"
-	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )

@@ -13,8 +13,8 @@ import (
 	"github.com/capk3s/capk3s/internal/localvolume"
 	"github.com/capk3s/capk3s/internal/nodetask"
 	"github.com/capk3s/capk3s/internal/remote/etcdprobe"
+	"github.com/capk3s/capk3s/internal/snapshot"
 	"github.com/capk3s/capk3s/pkg/k3s"
-	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
 // Cluster is the low-level interface to a workload cluster. [Remote] implements it for real clusters, and the controller's tests

@@ -23,8 +23,8 @@ import (
 	"github.com/capk3s/capk3s/internal/localvolume"
 	"github.com/capk3s/capk3s/internal/nodetask"
 	"github.com/capk3s/capk3s/internal/remote/etcdprobe"
+	"github.com/capk3s/capk3s/internal/snapshot"
 	"github.com/capk3s/capk3s/pkg/k3s"
-	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
 // Remote is a [Cluster] that is reached through the cluster cache and the K3s supervisor.

@@ -130,7 +130,7 @@ func TestForControlPlane_CodeForWorkersReadsNoRemovedField(t *testing.T) {
 	removed := regexp.MustCompile(`Status\.(Addresses|NodeInfo|Deprecated)\b|ManagedFields|V1Beta1Conditions|deprecated/v1beta1`)
 	for _, pattern := range []string{
 		"controlplane/internal/workertoken/*.go", "controlplane/internal/workerupdate/machine.go", "controlplane/internal/machines/workers.go",
-		"controlplane/internal/machines/update.go", "controlplane/internal/hosted/initialization.go", "pkg/initialization/*.go",
+		"controlplane/internal/machines/update.go", "controlplane/internal/hosted/initialization.go", "internal/initialization/*.go",
 	} {
 		files, err := filepath.Glob(filepath.Join("..", "..", "..", pattern))
 		require.NoError(t, err)

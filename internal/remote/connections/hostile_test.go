@@ -21,7 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/capk3s/capk3s/internal/remote/isolation"
-	"github.com/capk3s/capk3s/pkg/snapshot"
+	"github.com/capk3s/capk3s/internal/snapshot"
 )
 
 const (

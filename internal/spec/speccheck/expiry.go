@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/pkg/outdated"
+	"github.com/capk3s/capk3s/internal/outdated"
 )
 
 // ExpiryDays reports a certificatesExpiryDays value that is too large to be used.

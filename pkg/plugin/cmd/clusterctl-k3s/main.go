@@ -7,7 +7,7 @@ import (
 	_ "k8s.io/client-go/plugin/pkg/client/auth" // for kubeconfigs with an auth-provider
 	ctrl "sigs.k8s.io/controller-runtime"
 
-	"github.com/capk3s/capk3s/pkg/plugin"
+	"github.com/capk3s/capk3s/plugin"
 )
 
 func main() {

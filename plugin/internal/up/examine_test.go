@@ -1,0 +1,46 @@
+package up
+
+import (
+	"io"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/capk3s/capk3s/plugin/internal/up/stall"
+)
+
+func TestExamine_LogsInOnlyToSomeHostsWhoseUploadHasBegun(t *testing.T) {
+	t.Parallel()
+	x := &examiner{known: stall.Evidence{Stage: stall.Upload}, progress: newProgress(io.Discard)}
+	for name := range strings.FieldsSeq("a b c d e f g h") {
+		x.hosts = append(x.hosts, &host{name: name}) // Without a key, a login fails before it connects.
+	}
+	assert.Empty(t, x.examine(t.Context()).Hosts)
+
+	for _, h := range x.hosts[1:] {
+		x.progress.say(h.name, "Copying the providers' image")
+	}
+	found := x.examine(t.Context())
+	require.Len(t, found.Hosts, maxExamined)
+	assert.Equal(t, "b", found.Hosts[0].Name)
+	assert.Equal(t, 2, found.Unexamined)
+}
+
+func TestProgress_CountsOnlyNewStates(t *testing.T) {
+	t.Parallel()
+	var printed strings.Builder
+	p := newProgress(&printed)
+	p.say("lab", "one")
+	p.say("lab", "two")
+	advanced := p.lastProgress()
+	for range 3 {
+		p.say("lab", "one")
+		p.showActivity("lab", "two")
+		p.sayFailure("lab", "Waiting", io.EOF)
+		p.sayFailure("lab", "Waiting", io.ErrClosedPipe)
+	}
+	assert.Equal(t, advanced, p.lastProgress())
+	assert.Equal(t, 2, strings.Count(printed.String(), "The last attempt failed"))
+}

@@ -1,0 +1,194 @@
+package up
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"github.com/capk3s/capk3s/plugin/internal/cli"
+	"github.com/capk3s/capk3s/plugin/internal/output"
+)
+
+const (
+	// logHeader begins the part of each command.
+	logHeader = "=== "
+
+	// maxLogSize limits the earlier commands in a log, and also the output of one command.
+	maxLogSize = 1 << 20
+)
+
+// commandLog is NAME.log. It keeps its text in memory until open is called, so that a refusal leaves no file. Its callers redact the
+// text. It is safe for concurrent use, and nil discards everything.
+type commandLog struct {
+	mutex sync.Mutex
+	name  string
+
+	// streams are the command's own outputs, which the user may have redirected to the same file.
+	streams []io.Writer
+
+	pending bytes.Buffer
+	written int
+
+	// file is nil until the log is opened, and stays so if that fails with err.
+	file *os.File
+	err  error
+}
+
+var errRedirected = errors.New("the command's output is redirected to it")
+
+func (s *session) logFile() string { return filepath.Join(s.directory, s.name+".log") }
+
+// startLog begins the log of the command, unless it is a preview.
+func (r *run) startLog(cmd *cobra.Command, out io.Writer) {
+	if r.dryRun {
+		return
+	}
+	words := []string{r.name}
+	cmd.Flags().Visit(func(flag *pflag.Flag) { words = append(words, "--"+flag.Name+"="+flag.Value.String()) })
+	r.progress.log = &commandLog{name: r.logFile(), streams: []io.Writer{out, cmd.ErrOrStderr()}}
+	r.progress.record(fmt.Sprintf("%s%s clusterctl k3s up %s (plugin %s)\n", logHeader, r.progress.now().UTC().Format(time.RFC3339), output.ShellWords(words...), r.release))
+}
+
+// printOutcome prints the result, and copies it to the log.
+func (r *run) printOutcome(c cli.Env) error {
+	if done, isResult := r.outcome.(*result); isResult {
+		done.SnapshotProblem = r.progress.secrets.Text(done.SnapshotProblem) // It quotes a server.
+	}
+	var printed strings.Builder
+	c.Out = io.MultiWriter(c.Out, &printed)
+	err := c.Print(r.outcome)
+	r.progress.record(printed.String())
+	return err
+}
+
+// endLog writes the command's error, which may be nil. A command that fails before it has opened the log only appends to an existing file.
+func (r *run) endLog(err error) {
+	log := r.progress.log
+	if log == nil {
+		return
+	}
+	// Without the lock, a different command may be writing the log.
+	if hasLock := len(r.locks) > 0; hasLock && (err == nil || fileExists(log.name)) {
+		log.open()
+	}
+	if problem := log.close(err); problem != nil && !errors.Is(problem, errRedirected) {
+		r.progress.warn("the log %s is incomplete: %v", log.name, problem)
+	}
+}
+
+func (l *commandLog) write(text string) {
+	if l == nil {
+		return
+	}
+	l.mutex.Lock()
+	defer l.mutex.Unlock()
+	if l.written > maxLogSize {
+		return
+	}
+	if l.written += len(text); l.written > maxLogSize {
+		text = "The rest of this command's output is omitted.\n"
+	}
+	l.append(text)
+}
+
+func (l *commandLog) append(text string) {
+	switch {
+	case l.err != nil:
+	case l.file == nil:
+		l.pending.WriteString(text)
+	default:
+		_, l.err = l.file.WriteString(text)
+	}
+}
+
+// open creates the file or appends to it, unless that is done. A log that cannot be written does not fail the command.
+func (l *commandLog) open() {
+	if l == nil {
+		return
+	}
+	l.mutex.Lock()
+	defer l.mutex.Unlock()
+	if l.file != nil || l.err != nil {
+		return
+	}
+	if l.err = l.prepare(); l.err == nil {
+		l.file, l.err = os.OpenFile(l.name, os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0o600)
+	}
+	l.append(l.pending.String())
+	l.pending.Reset()
+}
+
+// prepare makes an existing file private, and removes the oldest commands from a large one.
+func (l *commandLog) prepare() error {
+	info, err := os.Lstat(l.name)
+	switch {
+	case err != nil:
+		return nil // Opening the file reports a lasting problem.
+	case !info.Mode().IsRegular():
+		return errors.New("it is not a regular file")
+	case slices.ContainsFunc(l.streams, func(stream io.Writer) bool { return isFile(stream, info) }):
+		return errRedirected
+	}
+	if err := os.Chmod(l.name, 0o600); err != nil || info.Size() <= maxLogSize {
+		return err
+	}
+	content, err := os.ReadFile(l.name)
+	if err != nil {
+		return err
+	}
+	// Text before the first header is not from this command, and stays.
+	first := bytes.Index(append([]byte("\n"), content...), []byte("\n"+logHeader))
+	if first < 0 {
+		return nil
+	}
+	newer := content[max(first, len(content)-maxLogSize/2):]
+	if next := bytes.Index(newer, []byte("\n"+logHeader)); next >= 0 {
+		return output.ReplaceFile(l.name, slices.Concat(content[:first], newer[next+1:]))
+	}
+	return output.ReplaceFile(l.name, content[:first])
+}
+
+func isFile(stream io.Writer, info os.FileInfo) bool {
+	file, isFile := stream.(*os.File)
+	if !isFile {
+		return false
+	}
+	other, err := file.Stat()
+	return err == nil && os.SameFile(info, other)
+}
+
+// hint returns a line that names the log in an error, or "" if it is not being written.
+func (l *commandLog) hint() string {
+	if l == nil {
+		return ""
+	}
+	l.mutex.Lock()
+	defer l.mutex.Unlock()
+	if l.file == nil || l.err != nil {
+		return ""
+	}
+	return "\nThe log is in " + l.name
+}
+
+// close appends the command's error, which may be nil, and returns the log's own.
+func (l *commandLog) close(failure error) error {
+	l.mutex.Lock()
+	defer l.mutex.Unlock()
+	if failure != nil {
+		l.append("Error: " + failure.Error() + "\n")
+	}
+	if l.file == nil {
+		return l.err
+	}
+	return errors.Join(l.err, l.file.Close())
+}

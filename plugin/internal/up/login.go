@@ -1,0 +1,237 @@
+package up
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"os"
+	"slices"
+	"time"
+
+	"golang.org/x/crypto/ssh"
+
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
+	"github.com/capk3s/capk3s/internal/remote/sshclient"
+	"github.com/capk3s/capk3s/plugin/internal/command/hosts"
+	"github.com/capk3s/capk3s/plugin/internal/openssh"
+	"github.com/capk3s/capk3s/plugin/internal/output"
+)
+
+// The system's ssh makes the user's logins. This process makes those with the cluster's key, as the operator does, so that key is never
+// on disk. It also makes the user's logins with --ssh-key, and on a computer without ssh. Behind a jump host, it has no connection of
+// its own: ssh logs in, and the host forwards the other connections.
+
+// userLogin is the way in which ssh reaches a host. It does not change, so copies of the host share it.
+type userLogin struct {
+	client *openssh.Client
+
+	// settings lacks the user and the host keys, which the host has.
+	settings openssh.Login
+
+	// route has the servers that can forward a connection if this host does not.
+	route *apiRoute
+}
+
+// startSSH prepares the logins of ssh. They do not prompt once the command is interrupted.
+func (s *session) startSSH(ctx context.Context) {
+	if s.terminal == nil {
+		return
+	}
+	client, err := openssh.New(s.home, func() *os.File {
+		if ctx.Err() != nil {
+			return nil
+		}
+		return s.terminal()
+	})
+	if err != nil && !errors.Is(err, openssh.ErrUnavailable) {
+		s.progress.warn("the command logs in without ssh: %v", err)
+	}
+	s.ssh = client
+}
+
+func (s *session) resolver() hosts.Resolver {
+	s.route.readDestinations.Do(func() { s.route.destinations = s.recordedDestinations() })
+	return hosts.Resolver{Home: s.home, Warnings: s.progress, UsesSSH: s.ssh != nil, Destinations: s.route.destinations}
+}
+
+// configTimeout limits "ssh -G", which runs the commands of "Match exec".
+const configTimeout = 30 * time.Second
+
+// knownLogin returns the settings of ssh for a host from a file. They have no host if ssh cannot be used.
+func (s *session) knownLogin(h *host, hostPort string) openssh.Login {
+	withoutSSH := openssh.Login{ConfiguredKeys: hosts.Resolver{Home: s.home}.DefaultKeyFiles()}
+	if s.ssh == nil {
+		return withoutSSH
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), configTimeout)
+	defer cancel()
+	settings, err := s.resolver().LoginFor(ctx, s.ssh.ConfigFile(), h.name, userOf(h.spec), hostPort)
+	if err != nil {
+		s.progress.say(h.name, "Warning: the SSH configuration is ignored: %v", err)
+		return withoutSSH
+	}
+	if h.trust.HasAuthority() {
+		// The authority also vouches for other hosts, to which the alias may lead by now.
+		settings.KeyAlias, _, _ = net.SplitHostPort(hostPort)
+	}
+	return settings
+}
+
+// addUserLogin gives a host either the login of ssh, or the user's keys.
+func (s *session) addUserLogin(h *host, settings openssh.Login) {
+	hasNamedKey := s.keys.named != nil
+	if s.ssh == nil || settings.Host == "" || (hasNamedKey && !settings.UsesJump) {
+		h.signers = s.keys.forHost(settings.ConfiguredKeys)
+		return
+	}
+	s.useSSH(h, settings)
+}
+
+func (s *session) useSSH(h *host, settings openssh.Login) {
+	// A key from a pipe cannot be read again.
+	if info, err := os.Stat(s.keyFile); err == nil && info.Mode().IsRegular() {
+		settings.KeyFile = s.keyFile
+	}
+	h.userLogin = &userLogin{client: s.ssh, settings: settings, route: &s.route}
+}
+
+// isBehindJump reports whether ssh reaches the host with ProxyJump or ProxyCommand.
+func (h *host) isBehindJump() bool { return h.userLogin != nil && h.userLogin.settings.UsesJump }
+
+// secondLogin returns a copy of the host that a different goroutine may use. The copy never prompts, and the caller disconnects it.
+// Call this method before that goroutine starts, or at least while no operation of the host is running.
+func (h *host) secondLogin() *host {
+	second := *h
+	second.connection = nil
+	second.signers = slices.Clone(h.signers)
+	second.neverPrompts = true
+	return &second
+}
+
+// sshSettings is for a host with a userLogin.
+func (h *host) sshSettings() openssh.Login {
+	settings := h.userLogin.settings
+	settings.User = cmp.Or(h.spec.User, "root")
+	settings.KnownHosts = h.trust.FileForAnyName()
+	settings.MayPrompt = !h.neverPrompts
+	return settings
+}
+
+// sshCommand returns a command line of ssh for the user. options precede the destination.
+func (h *host) sshCommand(options ...string) string {
+	var settings openssh.Login
+	if h.userLogin != nil {
+		settings = h.userLogin.settings
+	} else {
+		settings.Host, settings.Port = splitDestination(cmp.Or(h.destination, h.spec.Address))
+	}
+	settings.User = cmp.Or(h.spec.User, "root")
+	return output.ShellWords(slices.Concat([]string{"ssh"}, options, settings.Arguments())...)
+}
+
+func splitDestination(destination string) (host, port string) {
+	if host, port, err := net.SplitHostPort(destination); err == nil {
+		return host, port
+	}
+	return destination, ""
+}
+
+// connect prefers the cluster's keys, which need neither a prompt nor an agent.
+func (h *host) connect(ctx context.Context) (*sshclient.Connection, error) {
+	if h.userLogin == nil || (len(h.signers) > 0 && !h.isBehindJump()) {
+		connection, err := h.login(ctx, "your SSH keys", h.signers...)
+		if !isRefusal(err) || (h.userLogin == nil && h.loginFailure == nil) {
+			return connection, err
+		}
+	}
+	if h.loginFailure != nil {
+		return nil, h.loginFailure
+	}
+	return h.loginWithSSH(ctx)
+}
+
+func (h *host) loginWithSSH(ctx context.Context) (*sshclient.Connection, error) {
+	target, err := sshclient.NewUserTarget(&h.spec, h.trust, "")
+	if err != nil {
+		return nil, err
+	}
+	client, err := h.userLogin.client.Connect(ctx, h.sshSettings())
+	if failed, isLogin := errors.AsType[*openssh.Error](err); isLogin {
+		return nil, &loginError{reason: failed.Reason, message: failed.Message, needsUser: failed.NeedsUser}
+	}
+	if err != nil {
+		return nil, err
+	}
+	return target.Attach(ctx, client), nil
+}
+
+// login logs in without ssh. keys names the signers in messages.
+func (h *host) login(ctx context.Context, keys string, signers ...ssh.Signer) (*sshclient.Connection, error) {
+	if len(signers) == 0 {
+		return nil, errors.New("no SSH key was found. Add yours to ssh-agent with ssh-add, or name it with --ssh-key")
+	}
+	target, err := h.target(keys, signers...)
+	if err != nil {
+		return nil, err
+	}
+	connection, refused := target.Connect(ctx)
+	if refused != nil {
+		return nil, &loginError{reason: refused.Reason, message: refused.Message}
+	}
+	return connection, nil
+}
+
+func (h *host) target(keys string, signers ...ssh.Signer) (*sshclient.Target, error) {
+	target, err := sshclient.NewUserTarget(&h.spec, h.trust, keys, signers...)
+	target.Dial = h.dial
+	if h.isBehindJump() {
+		target.Dial = func(ctx context.Context, _, _ string) (net.Conn, error) { return h.dialOwnSSHPort(ctx) }
+	}
+	return target, err
+}
+
+// dialOwnSSHPort connects to a host behind a jump host at the address that the operator uses. Only the servers must allow forwarding.
+func (h *host) dialOwnSSHPort(ctx context.Context) (net.Conn, error) {
+	conn, err := h.forward(ctx, h.spec.Address)
+	if errors.Is(err, openssh.ErrProhibited) && !h.server && h.userLogin.route.isForwarded() {
+		return h.userLogin.route.forward(ctx, h.spec.Address)
+	}
+	return conn, err
+}
+
+// forward lets a host with a userLogin connect to HOST:PORT. It is safe for concurrent use.
+func (h *host) forward(ctx context.Context, address string) (net.Conn, error) {
+	conn, err := h.userLogin.client.Dial(ctx, h.sshSettings(), address)
+	if errors.Is(err, openssh.ErrProhibited) {
+		return nil, fmt.Errorf("%w, which a host behind a jump host must allow. In its /etc/ssh/sshd_config, set AllowTcpForwarding to local, remove "+
+			"DisableForwarding and PermitOpen, and reload sshd. Your line in authorized_keys must have neither restrict nor no-port-forwarding", err)
+	}
+	return conn, err
+}
+
+// loginError has the reason of a condition, which its message omits.
+type loginError struct {
+	reason, message string
+
+	// needsUser is true if a login with prompts may succeed.
+	needsUser bool
+}
+
+func (e *loginError) Error() string { return e.message }
+
+// isRefusal reports whether a verified host has refused a login.
+func isRefusal(err error) bool {
+	failed, isLogin := errors.AsType[*loginError](err)
+	return isLogin && failed.reason == infrav1.LoginFailedReason
+}
+
+// refusesAll reports whether an error proves that the host accepts none of the public keys.
+func (h *host) refusesAll(err error, keys []string) bool {
+	wasNotTried := func(key string) bool {
+		return !slices.ContainsFunc(h.signers, func(signer ssh.Signer) bool { return hostops.KeyText(signer.PublicKey()) == key })
+	}
+	return isRefusal(err) && !h.isBehindJump() && !slices.ContainsFunc(keys, wasNotTried)
+}

@@ -1,0 +1,279 @@
+package up
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/cluster-api/cmd/clusterctl/client/yamlprocessor"
+	"sigs.k8s.io/yaml"
+
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
+	"github.com/capk3s/capk3s/internal/input"
+	"github.com/capk3s/capk3s/internal/spec/encryption"
+	"github.com/capk3s/capk3s/plugin/internal/command/validate"
+	"github.com/capk3s/capk3s/plugin/internal/crdschema"
+	"github.com/capk3s/capk3s/plugin/internal/manifest"
+	"github.com/capk3s/capk3s/plugin/internal/target"
+)
+
+// render substitutes a template's variables as clusterctl does. Those that are not given come from the environment.
+func render(template []byte, given map[string]string) (*manifest.Set, error) {
+	rendered, err := yamlprocessor.NewSimpleProcessor().Process(template, func(name string) (string, error) {
+		if value := cmp.Or(given[name], variable(name)); value != "" {
+			return value, nil
+		}
+		return "", errors.New("the variable is not set")
+	})
+	if err != nil {
+		return nil, err
+	}
+	set, err := manifest.Read([]string{input.Stdin}, false, bytes.NewReader(rendered))
+	if err != nil {
+		return nil, err
+	}
+	// The user has no file to which a position could refer.
+	for i := range set.Objects {
+		set.Objects[i].Source = manifest.Position{}
+	}
+	return set, nil
+}
+
+func decodeSet(set *manifest.Set) (o objects, _ error) {
+	for _, source := range set.Objects {
+		object, err := source.Decode()
+		if err != nil {
+			return nil, err
+		}
+		o = append(o, *object)
+	}
+	return o, nil
+}
+
+// readManifest returns the valid objects of a new cluster, from the user's manifest or from the flavor.
+func (r *run) readManifest(ctx context.Context) (*blueprint, error) {
+	var set *manifest.Set
+	var err error
+	if r.manifest != "" {
+		set, err = manifest.Read([]string{r.manifest}, false, r.stdin)
+	} else {
+		set, err = r.renderFlavor()
+	}
+	if err != nil {
+		return nil, err
+	}
+	if err := validate.Check(ctx, set, r.progress); err != nil {
+		return nil, err
+	}
+	o, err := decodeSet(set)
+	if err != nil {
+		return nil, err
+	}
+	if err := normalize(o, r.namespace); err != nil {
+		return nil, err
+	}
+	b, err := newBlueprint(o, r.name)
+	if err != nil {
+		return nil, fmt.Errorf("the manifest cannot be used: %w", err)
+	}
+	for _, listed := range b.hosts {
+		if r.host(listed.Name) == nil {
+			return nil, fmt.Errorf("the manifest has the KThreesSSHHost %s: add it to --servers or --workers", listed.Name)
+		}
+	}
+	switch {
+	case b.record != nil || len(b.machines) > 0:
+		return nil, errors.New("the manifest describes a cluster that has already run. To recover it, use its backup with --snapshot")
+	case b.controlPlane.Spec.Restore.Snapshot != "":
+		return nil, errors.New("the manifest requests a restore: remove spec.restore")
+	case b.cluster.Spec.Paused != nil && *b.cluster.Spec.Paused:
+		return nil, errors.New("the manifest's Cluster is paused: remove spec.paused")
+	}
+	if err := errors.Join(r.addImportCommand(b), r.encryptSecrets(b), r.assignHosts(b)); err != nil {
+		return nil, err
+	}
+	return b, r.checkVariables(b)
+}
+
+// encryptSecrets turns secrets encryption on, unless the manifest decides. The cluster stores its own keys, so each snapshot has them.
+func (r *run) encryptSecrets(b *blueprint) error {
+	if b.serverSpec().ServerConfig.SecretsEncryption == nil {
+		if err := b.setServerConfig("secretsEncryption", true); err != nil {
+			return err
+		}
+	}
+	if !encryption.Enabled(b.serverSpec()) {
+		r.progress.warn("the manifest turns secrets encryption off for the cluster. %s Remove that setting", snapshotsHaveKeys)
+	}
+	return nil
+}
+
+// normalize gives all objects one namespace: the given one, or else the manifest's, or else [target.OwnNamespace]. It also moves
+// stringData to data, as the API server would.
+func normalize(o objects, namespace string) error {
+	for i := range o {
+		namespace = cmp.Or(namespace, o[i].GetNamespace())
+	}
+	namespace = cmp.Or(namespace, target.OwnNamespace)
+	for i := range o {
+		object := &o[i]
+		group := object.GroupVersionKind().Group
+		isData := group == "" && (object.GetKind() == "Secret" || object.GetKind() == "ConfigMap")
+		switch {
+		case !isData && !strings.HasSuffix(group, "cluster.x-k8s.io"):
+			return fmt.Errorf("the manifest has the %s %s, which does not describe the cluster. Apply it afterwards", object.GetKind(), object.GetName())
+		case cmp.Or(object.GetNamespace(), namespace) != namespace:
+			return fmt.Errorf("the %s %s is not in namespace %s. All objects need the same namespace", object.GetKind(), object.GetName(), namespace)
+		case o.find(object.GetKind(), object.GetName()) != object:
+			return fmt.Errorf("the manifest has the %s %s twice", object.GetKind(), object.GetName())
+		}
+		object.SetNamespace(namespace)
+		if err := encodeStringData(object); err != nil {
+			return fmt.Errorf("the data of Secret %s must be a map of strings", object.GetName())
+		}
+	}
+	return nil
+}
+
+func encodeStringData(object *unstructured.Unstructured) error {
+	texts, _, err := unstructured.NestedStringMap(object.Object, "stringData")
+	for key, text := range texts {
+		err = cmp.Or(err, unstructured.SetNestedField(object.Object, base64.StdEncoding.EncodeToString([]byte(text)), "data", key))
+	}
+	delete(object.Object, "stringData")
+	return err
+}
+
+// addImportCommand makes each bootstrap import the image from "make up".
+func (r *run) addImportCommand(b *blueprint) error {
+	paths := map[string][]string{
+		"KThreesControlPlane":   {"spec", "kthreesConfigSpec", "preK3sCommands"},
+		"KThreesConfigTemplate": {"spec", "template", "spec", "preK3sCommands"},
+	}
+	for i := range b.objects {
+		object := &b.objects[i]
+		path := paths[object.GetKind()]
+		if path == nil || r.build == "" {
+			continue
+		}
+		commands, _, _ := unstructured.NestedStringSlice(object.Object, path...)
+		if slices.Contains(commands, hostops.ImportCommand) {
+			continue
+		}
+		if err := unstructured.SetNestedStringSlice(object.Object, append(commands, hostops.ImportCommand), path...); err != nil {
+			return fmt.Errorf("adding a command to %s %s: %w", object.GetKind(), object.GetName(), err)
+		}
+	}
+	return b.reload()
+}
+
+// assignHosts replaces the blueprint's hosts with those of the command. Hosts on the command line also set the numbers of replicas.
+func (r *run) assignHosts(b *blueprint) error {
+	for _, previous := range b.hosts {
+		b.remove(infrav1.HostKind, previous.Name)
+	}
+	workers := 0
+	for _, h := range r.hosts {
+		object, err := b.hostObject(h, named(b.hosts, h.name))
+		if err != nil {
+			return err
+		}
+		if err := b.put(object); err != nil {
+			return err
+		}
+		if !h.server && object.Spec.Pool == b.workerPool {
+			workers++
+		}
+	}
+	if !r.namesHosts() {
+		return b.reload()
+	}
+	err := setReplicas(b.find("KThreesControlPlane", b.controlPlane.Name), serversFor(len(r.servers)))
+	if b.workers != nil {
+		err = errors.Join(err, setReplicas(b.find("MachineDeployment", b.workers.Name), workers))
+	}
+	return errors.Join(err, b.reload())
+}
+
+func setReplicas(object *unstructured.Unstructured, replicas int) error {
+	return unstructured.SetNestedField(object.Object, int64(replicas), "spec", "replicas")
+}
+
+// serversFor returns the largest odd number of servers, because an even number survives no more failures.
+func serversFor(hosts int) int { return hosts - (hosts+1)%2 }
+
+// hostObject returns the object of a host. It keeps the settings of an existing one, which may be nil.
+func (b *blueprint) hostObject(h *host, existing *infrav1.KThreesSSHHost) (*infrav1.KThreesSSHHost, error) {
+	object := &infrav1.KThreesSSHHost{ObjectMeta: metav1.ObjectMeta{Namespace: b.cluster.Namespace, Name: h.name}}
+	if existing != nil {
+		object.Labels = existing.Labels
+		object.Spec = existing.Spec
+	}
+	switch hasWorkerPool := existing != nil && existing.Spec.Pool != b.serverPool(); {
+	case h.server:
+		object.Spec.Pool = b.serverPool()
+	case hasWorkerPool:
+	case b.workers == nil:
+		return nil, fmt.Errorf("a worker needs exactly one MachineDeployment on existing hosts, or one named %s-md-0", b.cluster.Name)
+	default:
+		object.Spec.Pool = b.workerPool
+	}
+	if existing != nil && existing.Spec.Address != h.spec.Address && hasNodeIPOfAddress(existing) {
+		object.Spec.NodeIPs = nil
+		object.Spec.FlannelIface = ""
+	}
+	if len(h.spec.NodeIPs) > 0 {
+		object.Spec.NodeIPs = h.spec.NodeIPs
+	}
+	object.Spec.FlannelIface = cmp.Or(h.spec.FlannelIface, object.Spec.FlannelIface)
+	object.Spec.Address = h.spec.Address
+	object.Spec.User = h.spec.User
+	object.Spec.SecretName = hostSecretName(object)
+	return object, nil
+}
+
+// hasNodeIPOfAddress reports whether K3s uses the address of a host's login, so that the setting is outdated once that address changes.
+func hasNodeIPOfAddress(object *infrav1.KThreesSSHHost) bool {
+	address, _, _ := net.SplitHostPort(object.Spec.Address) // Without a port, it is not from this command.
+	return slices.Contains(object.Spec.NodeIPs, address)
+}
+
+// applyDefaults gives the control plane the values that the API server would add, because the first server is rendered before that.
+func (b *blueprint) applyDefaults(ctx context.Context) error {
+	object := b.find("KThreesControlPlane", b.controlPlane.Name)
+	validator, err := crdschema.For(object.GroupVersionKind())
+	if err != nil {
+		return err
+	}
+	if problems := validator.Validate(ctx, object); len(problems) > 0 {
+		return fmt.Errorf("KThreesControlPlane %s is invalid: %w", object.GetName(), manifest.Redact(problems.ToAggregate(), object))
+	}
+	return b.reload()
+}
+
+// print writes the objects as YAML. It omits Secrets, whose values the plugin never prints.
+func (o objects) print(w io.Writer) error {
+	for i := range o {
+		content, err := yaml.Marshal(o[i].Object)
+		if o[i].GetKind() == "Secret" {
+			content = fmt.Appendf(nil, "# Secret %s is omitted.\n", o[i].GetName())
+		}
+		if err == nil {
+			_, err = fmt.Fprintf(w, "---\n%s", content)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,179 @@
+package up
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/capk3s/capk3s/internal/initialization"
+	"github.com/capk3s/capk3s/pkg/k3s"
+)
+
+// mode is what one call of "up" does. It follows from the flags and the cluster's newest backup.
+type mode int
+
+const (
+	creation mode = iota
+	resumedCreation
+	// hostAddition also repairs and upgrades the providers.
+	hostAddition
+	backupOnly
+	recovery
+	resumedRecovery
+	// recoveryEnd finishes a recovery that was handed over, without waiting for its hosts.
+	recoveryEnd
+	cancellation
+)
+
+// load selects the mode, and reads the objects that it works with. A recovery selects its backup later, from the snapshot.
+func (r *run) load(ctx context.Context) (err error) {
+	if r.eraseHosts && r.snapshot == "" {
+		return errors.New("--erase-hosts applies only to a recovery with --snapshot")
+	}
+	if r.source, err = findSnapshot(r.snapshot); err != nil {
+		return err
+	}
+	newest, err := r.newestBackup()
+	if err != nil {
+		return err
+	}
+	if file := cmp.Or(newest, r.backupFile); file != "" {
+		if r.newest, err = r.readBackup(ctx, file); err != nil {
+			return err
+		}
+	}
+	mayCreate := len(r.servers) > 0 && r.snapshot == "" && r.backupFile == ""
+	if mayCreate && r.newest != nil && r.newest.wasRemoved() {
+		r.removed = r.newest
+		r.newest = nil
+	}
+	if r.mode, err = r.selectMode(ctx); err != nil || r.mode == recovery {
+		return err
+	}
+	b := r.newest
+	switch {
+	case r.mode == backupOnly && r.yes:
+		return fmt.Errorf("--yes encrypts the Secrets, which needs all servers. Run: %s --yes", r.commandWithHosts(b))
+	case r.mode == creation:
+		b, err = r.readManifest(ctx)
+	case !b.unfinished() && r.backupFile != "" && r.backupFile != b.file:
+		b, err = r.readBackup(ctx, r.backupFile)
+	}
+	if err != nil {
+		return err
+	}
+	return r.use(b)
+}
+
+func (r *run) selectMode(ctx context.Context) (mode, error) {
+	b := r.newest
+	isRecovering := b != nil && b.snapshot() != ""
+	switch {
+	case r.cancelRecovery && !isRecovering:
+		return 0, fmt.Errorf("this directory has no unfinished recovery of cluster %s. A recovery that has finished cannot be canceled", r.name)
+	case r.cancelRecovery:
+		return cancellation, nil
+	case r.snapshot != "":
+		return r.selectRecoveryMode(ctx)
+	case isRecovering && r.namesHosts():
+		return 0, r.unfinishedError(b)
+	case isRecovering:
+		return recoveryEnd, nil
+	case b == nil && len(r.servers) == 0:
+		return 0, errors.New("--servers is missing: name the hosts, such as --servers admin@192.0.2.11")
+	case b == nil:
+		return creation, nil
+	case b.unfinished() && r.namesHosts():
+		return resumedCreation, nil
+	}
+	return r.modeOfCompleteCluster(), nil
+}
+
+// unfinishedError says how to continue the command that has written a backup.
+func (r *run) unfinishedError(b *blueprint) error {
+	if b.snapshot() == "" {
+		return fmt.Errorf("%s belongs to an unfinished creation. To finish it, run: %s", b.file, r.commandWithHosts(b))
+	}
+	return fmt.Errorf("%s belongs to an unfinished recovery. To return to the previous servers, run: %s. To finish the recovery, run the command "+
+		"with --snapshot again", b.file, r.cancelCommand())
+}
+
+func (r *run) modeOfCompleteCluster() mode {
+	if r.namesHosts() {
+		return hostAddition
+	}
+	return backupOnly
+}
+
+func (r *run) selectRecoveryMode(ctx context.Context) (mode, error) {
+	b := r.newest
+	switch {
+	case r.namesHosts() && len(r.servers) == 0:
+		return 0, errors.New("--servers is missing: name all hosts of the recovered cluster, or none to use those of the backup")
+	case b == nil:
+		return recovery, nil
+	case b.wasRecoveredFrom(r.source) && r.responds(ctx, k3s.EndpointOf(b.cluster)):
+		r.progress.say(r.name, "The cluster was already recovered from this snapshot")
+		return r.modeOfCompleteCluster(), nil
+	case b.snapshot() != r.source.onHost:
+		return recovery, nil
+	}
+	resumable, err := r.canResumeRecovery(ctx)
+	if resumable {
+		return resumedRecovery, err
+	}
+	return recovery, err
+}
+
+func (b *blueprint) wasRecoveredFrom(source snapshotSource) bool {
+	if b.record == nil || b.record.Restore == nil {
+		return false
+	}
+	return b.record.Restore.Result == initialization.RestoreCompleted && b.record.Restore.Snapshot == source.onHost
+}
+
+// namesHosts reports whether the command line has hosts. Otherwise they come from the backup.
+func (r *run) namesHosts() bool { return len(r.servers)+len(r.workers) > 0 }
+
+// use makes the command work with a manifest or a backup. It returns an error if the command line contradicts that backup.
+func (r *run) use(b *blueprint) (err error) {
+	r.blueprint = b
+	r.warnOfNamespace()
+	if err := r.checkKubeconfigFile(cmp.Or(r.removed, b)); err != nil || r.mode == creation {
+		return err
+	}
+	recovers := r.mode == recovery || r.mode == resumedRecovery
+	endpoint := k3s.EndpointOf(b.cluster)
+	switch hasOtherEndpoint := r.endpoint != "" && !namesEndpoint(r.endpoint, endpoint); {
+	case r.mode == resumedCreation && b.wasRemoved():
+		return fmt.Errorf("the creation in %s was removed, and cannot be resumed. To start over, use --servers without --backup", b.file)
+	case hasOtherEndpoint && r.mode == resumedCreation:
+		return fmt.Errorf("the unfinished creation in %s has the endpoint %s. To continue it, remove --endpoint. To erase it and start over, run "+
+			"clusterctl k3s down %s, and then this command", b.file, endpoint.Host, r.name)
+	case hasOtherEndpoint:
+		return fmt.Errorf("the cluster in %s has the endpoint %s, which cannot change: remove --endpoint", b.file, endpoint.Host)
+	case !recovers && b.clusterKey() == nil:
+		return fmt.Errorf("the cluster in %s was not created by this command, so it can only be recovered, with --snapshot", b.file)
+	}
+	r.progress.say(r.name, "Continuing from %s", b.file)
+	ignoresVersion := r.version != "" && !recovers
+	comparesWithCluster := r.mode == hostAddition || r.mode == backupOnly
+	if (r.manifest != "" || ignoresVersion) && !comparesWithCluster {
+		r.progress.say(r.name, "The cluster keeps its settings, because --filename and --version apply only to a new cluster")
+	}
+	if !r.namesHosts() && r.mode != backupOnly {
+		if r.hosts, err = r.hostsOf(b); err != nil {
+			return err
+		}
+	}
+	keys := b.clusterKeys()
+	if r.newest != nil && r.newest.isSameCluster(b) {
+		keys = slices.Concat(r.newest.clusterKeys(), keys[:min(1, len(keys))])
+	}
+	for _, h := range r.hosts {
+		h.signers = distinct(slices.Concat(keys, h.signers)...)
+	}
+	return nil
+}

@@ -1,0 +1,230 @@
+package up
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/netip"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/internal/existinghosts/claim"
+	"github.com/capk3s/capk3s/internal/initialization"
+	"github.com/capk3s/capk3s/pkg/clustersecret"
+	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/plugin/internal/up/encrypt"
+)
+
+// A recovery turns the cluster's backup into an unfinished one, whose first server restores the snapshot. The user's consent to erase a
+// host is recorded there as the release of its claim. Nothing is erased before the restored cluster works: the first host's data is set
+// aside, and the other previous servers are only stopped, until the recovered provider cleans them.
+
+func (r *run) planRecovery(ctx context.Context) error {
+	b := r.blueprint
+	if b.record == nil || k3s.UsesDatastore(b.serverSpec()) || len(r.namedServers()) == 0 {
+		return fmt.Errorf("%s is not the backup of a cluster that has run with embedded etcd on existing hosts", b.file)
+	}
+	erased := slices.DeleteFunc(slices.Clone(r.hosts), func(h *host) bool { return h.report.Claim == "" || b.keepsWorker(h) })
+	if err := r.checkPreviousCluster(ctx, erased); err != nil {
+		return err
+	}
+	return unchanged(r.addRestoredServer(ctx, erased))
+}
+
+// checkPreviousCluster returns an error if the cluster still works, or if the user has not agreed to erase its hosts.
+func (r *run) checkPreviousCluster(ctx context.Context, erased []*host) error {
+	if endpoint := k3s.EndpointOf(r.blueprint.cluster); r.responds(ctx, endpoint) {
+		return fmt.Errorf("nothing was changed, because a server responds at %s, and may have newer data than the snapshot. If etcd has lost its quorum, "+
+			"see %s. To discard that data, first stop K3s on all servers", endpoint, quorumRunbook)
+	}
+	found := r.diagnose(ctx)
+	switch {
+	case found.fault.hasWorkingServer():
+		return fmt.Errorf("nothing was changed, because the cluster needs no recovery. %s. To discard its data, first stop K3s on all servers", found.advice)
+	case len(erased) == 0 || r.eraseHosts:
+		return nil
+	}
+	consent := fmt.Sprintf("These hosts have data of the cluster that may be newer than the snapshot, including their volumes: %s. To give it up, save what you "+
+		"need, as https://github.com/capk3s/capk3s/blob/main/docs/restore.md#save-a-servers-data describes, and add --erase-hosts", namesOf(erased))
+	isRetry := r.newest != nil && r.newest.snapshot() != ""
+	if !isRetry && (found.fault == stoppedK3s || found.fault == lostQuorum) {
+		return fmt.Errorf("nothing was changed, because the cluster may need no recovery. %s\n%s", found.advice, consent)
+	}
+	return fmt.Errorf("nothing was changed. %s", consent)
+}
+
+// addRestoredServer changes the blueprint into the unfinished backup of the recovery.
+func (r *run) addRestoredServer(ctx context.Context, erased []*host) error {
+	b := r.blueprint
+	source, err := checksum(b.file)
+	if err != nil {
+		return err
+	}
+	if err := errors.Join(r.adoptVersion(), r.adoptEncryption(ctx)); err != nil {
+		return err
+	}
+	first := firstServer{snapshot: r.source.onHost, previous: r.omittedHosts(), source: source}
+	record := &initialization.Record{FirstTime: b.record.FirstTime, Network: b.record.Network, Certificates: b.record.Certificates}
+	r.dropLostObjects()
+	if err := errors.Join(r.assignHosts(b), r.releaseClaims(erased), r.addSSHSecrets()); err != nil {
+		return err
+	}
+	h := r.firstHost(r.hostForRestore())
+	if err := r.checkToolsForRecovery(ctx, h); err != nil {
+		return err
+	}
+	if err := r.checkRestoreOn(ctx, h); err != nil {
+		return fmt.Errorf("host %s cannot restore the snapshot: %w", h.name, err)
+	}
+	first.host = h.name
+	return b.addFirstServer(ctx, first, record)
+}
+
+// checkRestoreOn runs the checks that only the first host needs. No space becomes free there, because its previous data stays.
+func (r *run) checkRestoreOn(ctx context.Context, h *host) error {
+	if !h.HasSystemd {
+		return errors.New("it has no systemd")
+	}
+	// The host needs room for K3s, its first images, the snapshot, and the database with the copy from which etcd builds it.
+	kibibytes := 1<<20 + 3*r.source.size>>10
+	found, err := h.shell().CheckRestoreHost(ctx, kibibytes)
+	switch {
+	case err != nil:
+		return err
+	case len(found.MissingTools) > 0:
+		return fmt.Errorf("it has no %s. Install it", found.MissingTools[0])
+	case len(found.FullDirectories) > 0:
+		return fmt.Errorf("the disk of %s has less than %d MiB free. Free that space, or add an unused server", found.FullDirectories[0], kibibytes>>10)
+	}
+	return nil
+}
+
+// hostForRestore prefers a server that has no data. The host of an earlier attempt comes first, because only its cleanup ends a
+// bootstrap that may still restore the earlier snapshot.
+func (r *run) hostForRestore() *host {
+	servers := r.namedServers()
+	for _, isPreferred := range []func(*host) bool{
+		func(h *host) bool { return len(h.Attempts) > 0 },
+		func(h *host) bool { return h.report.Claim == "" },
+	} {
+		if i := slices.IndexFunc(servers, isPreferred); i >= 0 {
+			return servers[i]
+		}
+	}
+	return servers[0]
+}
+
+func namesOf(hosts []*host) string {
+	names := make([]string, len(hosts))
+	for i, h := range hosts {
+		names[i] = h.name
+	}
+	return strings.Join(names, ", ")
+}
+
+// keepsWorker reports whether a host stays a worker with its Machine from the backup, and so keeps its volumes.
+func (b *blueprint) keepsWorker(h *host) bool {
+	machine := b.machineWith(h.report.Claim)
+	if machine == nil || h.server || machine.Spec.Host != h.name {
+		return false
+	}
+	_, wasServer := machine.Labels[clusterv1.MachineControlPlaneLabel]
+	return !wasServer
+}
+
+// omittedHosts warns about the hosts that the recovered cluster lacks, and returns the addresses of those that were servers. The newest
+// backup can have more hosts than the snapshot's.
+func (r *run) omittedHosts() (servers []netip.Addr) {
+	b := r.blueprint
+	known := b.hosts
+	if r.newest != nil && r.newest.isSameCluster(b) {
+		known = slices.Concat(known, r.newest.hosts)
+	}
+	seen := map[string]bool{}
+	for _, h := range r.hosts {
+		seen[h.spec.Address] = true
+	}
+	for _, previous := range known {
+		if seen[previous.Spec.Address] {
+			continue
+		}
+		seen[previous.Spec.Address] = true
+		if !r.namesAtNewAddress(previous) {
+			r.progress.warn("host %s leaves the cluster, but may still have its keys. It must not start K3s again: keep it off the network "+
+				"until it is reinstalled or cleaned.", previous.Name)
+		}
+		if address, err := netip.ParseAddrPort(previous.Spec.Address); err == nil && previous.Spec.Pool == b.serverPool() {
+			servers = append(servers, address.Addr())
+		}
+	}
+	return servers
+}
+
+// namesAtNewAddress reports whether the command line has a backup's host, with the same name and host key.
+func (r *run) namesAtNewAddress(previous *infrav1.KThreesSSHHost) bool {
+	h := r.host(previous.Name)
+	for _, b := range []*blueprint{r.blueprint, r.newest} {
+		if h != nil && b != nil && slices.Contains(b.hosts, previous) {
+			return sharesHostKey(string(h.trust.File()), string(b.data(previous.Spec.SecretName, infrav1.KnownHostsKey)))
+		}
+	}
+	return false
+}
+
+// dropLostObjects removes the Machines that the recovered cluster does not have, and the records of their operations.
+func (r *run) dropLostObjects() {
+	b := r.blueprint
+	for _, machine := range b.machines {
+		kept := slices.ContainsFunc(r.hosts, func(h *host) bool { return b.keepsWorker(h) && h.report.Claim == machine.Spec.ProviderID })
+		if !kept {
+			b.remove("Machine", machine.Name)
+			b.remove(infrav1.MachineKind, machine.Spec.InfrastructureRef.Name)
+			b.remove(bootstrapv1.KThreesConfigKind, machine.Spec.Bootstrap.ConfigRef.Name)
+			b.remove("Secret", machine.Spec.Bootstrap.ConfigRef.Name)
+		}
+	}
+	for _, previous := range b.hosts {
+		if secret := named(b.secrets, previous.Spec.SecretName); secret != nil && secret.Name != b.keySecretName() {
+			b.remove("Secret", secret.Name)
+		}
+	}
+	b.remove("Secret", clustersecret.RecordsSecretName(r.name))
+	records := []string{controlplanev1.InPlaceUpdateAnnotation, controlplanev1.RemediationInProgressAnnotation}
+	if encrypt.IsUnfinished(b.controlPlane) {
+		records = append(records, controlplanev1.EncryptionStepAnnotation, clusterv1.PausedAnnotation)
+	}
+	for _, record := range records {
+		unstructured.RemoveNestedField(b.controlPlaneFields(), "metadata", "annotations", record)
+	}
+	unstructured.RemoveNestedField(b.controlPlaneFields(), "spec", "restore")
+	unstructured.RemoveNestedField(b.find(clusterv1.ClusterKind, r.name).Object, "spec", "paused")
+}
+
+// releaseClaims records that the hosts may be erased while they have their current claims.
+func (r *run) releaseClaims(hosts []*host) (err error) {
+	b := r.blueprint
+	for _, h := range hosts {
+		object := named(b.hosts, h.name)
+		_, machine, _ := strings.Cut(h.report.Owner, "/")
+		claim.Claim{ID: h.report.Claim, Machine: machine}.Release(time.Now()).SetOn(object)
+		err = errors.Join(err, b.put(object))
+	}
+	return err
+}
+
+// releases reports whether an unfinished recovery may erase the host's current claim.
+func (b *blueprint) releases(h *host) bool {
+	object := named(b.hosts, h.name)
+	if object == nil || b.snapshot() == "" {
+		return false
+	}
+	recorded := claim.Of(object)
+	return recorded.Phase == claim.Released && recorded.ID == h.report.Claim
+}

@@ -1,0 +1,74 @@
+package up
+
+import (
+	"bufio"
+	"fmt"
+	"io"
+
+	"github.com/capk3s/capk3s/plugin/internal/output"
+)
+
+// result is the output of "up".
+type result struct {
+	Namespace  string `json:"namespace"`
+	Cluster    string `json:"cluster"`
+	Kubeconfig string `json:"kubeconfig"`
+	Backup     string `json:"backup"`
+
+	// Snapshot is the file with the cluster's data. If it is empty, SnapshotProblem says why.
+	Snapshot        string `json:"snapshot,omitempty"`
+	SnapshotProblem string `json:"snapshotProblem,omitempty"`
+
+	// SnapshotsInBucket is false if the scheduled etcd snapshots stay on the servers.
+	SnapshotsInBucket bool `json:"snapshotsInBucket"`
+
+	// Access is nil if kubectl reaches the API with the kubeconfig alone.
+	Access *apiAccess `json:"access,omitempty"`
+
+	// ready is false if the command has not waited for the cluster.
+	ready bool
+}
+
+// Text implements [cli.TextPrinter].
+func (r *result) Text(to io.Writer) error {
+	w := bufio.NewWriter(to)
+	if r.ready {
+		fmt.Fprintf(w, "Cluster %s is ready, and manages itself.\n\n", r.Cluster)
+	}
+	if r.Snapshot != "" {
+		fmt.Fprintf(w, "Keep these files and their passphrase or key outside the cluster. Together, they are enough to recover it:\n"+
+			"  %s           the token and the CAs\n  %s  the cluster's data, without its volumes\n", r.Backup, r.Snapshot)
+	} else {
+		fmt.Fprintf(w, "Keep %s and its passphrase or key outside the cluster. It has the token and the CAs.\n"+
+			"The cluster's data is NOT backed up, because no snapshot was copied: %s\n", r.Backup, r.SnapshotProblem)
+	}
+	if !r.ready {
+		return w.Flush()
+	}
+	fmt.Fprintf(w, "Keep %s private: it grants full access.\n", r.Kubeconfig)
+	fmt.Fprintf(w, "The cluster's objects and keys are in the namespace %s. Do not install applications there.\n", r.Namespace)
+	if r.SnapshotsInBucket {
+		fmt.Fprintln(w, "Snapshots are uploaded to the bucket.")
+	} else {
+		fmt.Fprintf(w, "Snapshots stay on the servers, and are lost with them. To back up newer data, run: clusterctl k3s up %s\n", r.Cluster)
+	}
+	kubectl := "kubectl --kubeconfig " + output.ShellWords(r.Kubeconfig) + " get nodes"
+	switch access := r.Access; {
+	case access == nil:
+		fmt.Fprintf(w, "\nNext, run: %s\n", kubectl)
+	case access.Tunnel != "":
+		fmt.Fprintf(w, "\nThe API is behind a jump host. In a second terminal, keep this command running: %s\nNext, run: %s %s\n", access.Tunnel, access.Environment, kubectl)
+	default:
+		fmt.Fprintf(w, "\nThis computer reaches the API without HTTPS_PROXY, so kubectl needs the endpoint in NO_PROXY.\nNext, run: %s %s\n", access.Environment, kubectl)
+	}
+	return w.Flush()
+}
+
+// apiAccess is what kubectl needs beside the kubeconfig.
+type apiAccess struct {
+	// Tunnel is a command that must keep running, or empty.
+	Tunnel string `json:"tunnel,omitempty"`
+
+	// Environment has the assignments that precede kubectl in a shell.
+	Environment string `json:"environment"`
+}

@@ -1,0 +1,132 @@
+package up
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+
+	"github.com/capk3s/capk3s/plugin/internal/cli"
+	"github.com/capk3s/capk3s/plugin/internal/target"
+)
+
+// run is one call of "up".
+type run struct {
+	session
+	options
+
+	mode mode
+
+	// blueprint has the objects that the mode works with. newest is the newest backup that "up" has written, or else that of --backup.
+	// It is nil if there is neither.
+	blueprint, newest *blueprint
+
+	// removed is the backup of the failed creation that this one replaces, or nil.
+	removed *blueprint
+
+	// endpointOwner is the server whose own address is the endpoint of a new cluster, or empty.
+	endpointOwner string
+
+	// source is the snapshot of --snapshot, or the zero value.
+	source snapshotSource
+
+	// attempts has the backups of the recoveries that a cancellation undoes, newest first.
+	attempts []*blueprint
+
+	// client is set once the cluster has a kubeconfig.
+	client *target.Management
+
+	// authorizations is nil until a phase needs it.
+	authorizations *authorizations
+
+	// replacesKey is true while the command gives the hosts a new SSH key of a running cluster.
+	replacesKey bool
+
+	// confirm prompts the user. It is nil without a terminal.
+	confirm func(context.Context) error
+
+	// encrypts is true while the command encrypts the Secrets of a running cluster.
+	encrypts bool
+
+	// written is the last backup that the command has written of the running cluster, and live is its state at that time.
+	written *blueprint
+	live    *liveCluster
+
+	// outcome is set by the last phase.
+	outcome cli.TextPrinter
+}
+
+// up runs the phases of the mode. With --dry-run, it prints them, runs only the checks, and writes a new cluster's manifest.
+func (r *run) up(ctx context.Context, manifest io.Writer) error {
+	if !r.dryRun {
+		if err := r.lockFiles(); err != nil {
+			return err
+		}
+	}
+	if err := r.resolveHosts(ctx); err != nil {
+		return err
+	}
+	if err := r.load(ctx); err != nil {
+		return err
+	}
+	description, phases := r.phases()
+	if r.dryRun {
+		printPhases(r.progress, description, phases)
+		phases = slices.DeleteFunc(phases, func(p phase) bool { return p.effect != checks })
+	}
+	var err error
+	for _, p := range phases {
+		if err = p.run(ctx); err != nil {
+			break
+		}
+	}
+	if done, isResult := r.outcome.(*result); isResult {
+		done.Access = r.describeAccess()
+	}
+	// The checks choose the hosts' addresses. After a failed check, the user may need the manifest to correct it.
+	if r.dryRun && r.mode == creation && ctx.Err() == nil {
+		err = errors.Join(err, r.blueprint.print(manifest))
+	}
+	return err
+}
+
+func (r *run) planCreation(ctx context.Context) error {
+	b := r.blueprint
+	if err := b.applyDefaults(ctx); err != nil {
+		return unchanged(err)
+	}
+	record, err := b.generateKeys(ctx)
+	if err != nil {
+		return unchanged(err)
+	}
+	if err := r.addSSHSecrets(); err != nil {
+		return unchanged(err)
+	}
+	return unchanged(b.addFirstServer(ctx, firstServer{host: cmp.Or(r.endpointOwner, r.hosts[0].name)}, record))
+}
+
+// unchanged says that an error came before the first change. It returns nil for nil.
+func unchanged(err error) error {
+	if err == nil {
+		return nil
+	}
+	return fmt.Errorf("nothing was changed: %w", err)
+}
+
+// writeKeys writes the unfinished backup that the following phases carry out.
+func (r *run) writeKeys(ctx context.Context) error {
+	b := r.blueprint
+	b.sort()
+	file, err := r.nextBackup()
+	if err != nil {
+		return err
+	}
+	if err := r.vault.Write(ctx, file, b.objects); err != nil {
+		return err
+	}
+	b.file = file
+	r.progress.say(r.name, "Wrote the cluster's keys to %s", file)
+	return nil
+}

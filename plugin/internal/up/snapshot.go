@@ -1,0 +1,169 @@
+package up
+
+import (
+	"archive/zip"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
+	"github.com/capk3s/capk3s/plugin/internal/backupfile"
+	"github.com/capk3s/capk3s/plugin/internal/etcdsnapshot"
+)
+
+// snapshotSource is the snapshot of a recovery.
+type snapshotSource struct {
+	// file is empty for a snapshot in the bucket.
+	file      string
+	encrypted bool
+
+	// onHost is the path of the file's copy on the first host, or the name in the bucket.
+	onHost string
+
+	// database is an uncompressed and verified copy on this computer, once the snapshot has been opened.
+	database string
+	size     int64
+
+	// content is nil until the snapshot has been read, and if this computer cannot download it.
+	content *etcdsnapshot.Content
+}
+
+func findSnapshot(name string) (snapshotSource, error) {
+	switch {
+	case name == "":
+		return snapshotSource{}, nil
+	case name == "latest":
+		return snapshotSource{}, errors.New("--snapshot needs a name, because the backup does not list newer snapshots. Look it up in the bucket")
+	case !fileExists(name) && !strings.ContainsAny(name, `/\`) && !strings.HasSuffix(name, backupSuffix):
+		return snapshotSource{onHost: name}, nil
+	}
+	sum, err := checksum(name)
+	if err != nil {
+		return snapshotSource{}, fmt.Errorf("reading the snapshot: %w", err)
+	}
+	source := snapshotSource{file: name, encrypted: isEncrypted(name), onHost: hostops.OwnDirectory + "/snapshot-" + sum[:16]}
+	if archive, err := zip.OpenReader(name); err == nil {
+		defer archive.Close()
+		source.onHost += ".zip"
+	}
+	return source, nil
+}
+
+func isEncrypted(name string) bool {
+	file, err := os.Open(name)
+	if err != nil {
+		return false
+	}
+	defer file.Close()
+	head := make([]byte, 256)
+	n, _ := io.ReadFull(file, head) // A short file is not encrypted.
+	return backupfile.IsEncrypted(head[:n])
+}
+
+// savedAt returns the time in the name of a snapshot in the bucket, or the zero time.
+func (s snapshotSource) savedAt() time.Time {
+	name := strings.TrimSuffix(s.onHost, ".zip")
+	seconds, err := strconv.ParseInt(name[strings.LastIndex(name, "-")+1:], 10, 64)
+	if err != nil {
+		return time.Time{}
+	}
+	return time.Unix(seconds, 0)
+}
+
+// openSnapshotFile decrypts, unpacks and reads the file of --snapshot, unless that is done.
+func (r *run) openSnapshotFile(ctx context.Context) (err error) {
+	file := r.source.file
+	if r.source.content != nil {
+		return nil
+	}
+	if r.source.encrypted {
+		file, err = r.temporaryFile(func(to io.Writer) error { return r.vault.Decrypt(ctx, r.source.file, to, r.progress) })
+		if err != nil {
+			return err
+		}
+	}
+	if err := r.readSnapshot(file); err != nil {
+		return fmt.Errorf("%s is not a complete etcd snapshot: %w. Name a file such as %s-TIME%s, or copy the snapshot again", r.source.file, err, r.name, snapshotSuffix)
+	}
+	return nil
+}
+
+func (r *run) readSnapshot(name string) (err error) {
+	if name, err = r.unpack(name); err != nil {
+		return err
+	}
+	file, err := os.Open(name)
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	if r.source.size, err = etcdsnapshot.Verify(file); err != nil {
+		return err
+	}
+	r.source.database = name
+	r.source.content, err = etcdsnapshot.Read(name)
+	return err
+}
+
+// unpack returns the content of a compressed snapshot as a temporary file, and any other file as it is.
+func (r *run) unpack(name string) (string, error) {
+	archive, err := zip.OpenReader(name)
+	if err != nil {
+		return name, nil //nolint:nilerr // The file is not compressed.
+	}
+	defer archive.Close()
+	if len(archive.File) != 1 {
+		return "", errors.New("the archive must contain exactly one file")
+	}
+	content, err := archive.File[0].Open()
+	if err != nil {
+		return "", err
+	}
+	defer content.Close()
+	return r.temporaryFile(func(to io.Writer) error {
+		_, err := io.Copy(to, content)
+		return err
+	})
+}
+
+// temporaryFile returns a private file that is deleted when the command ends. etcd's database cannot be read as a stream.
+func (s *session) temporaryFile(write func(io.Writer) error) (_ string, err error) {
+	if s.temporary == "" {
+		if s.temporary, err = os.MkdirTemp("", "clusterctl-k3s-"); err != nil {
+			return "", err
+		}
+	}
+	file, err := os.CreateTemp(s.temporary, "snapshot-")
+	if err != nil {
+		return "", err
+	}
+	err = errors.Join(write(file), file.Close())
+	if failed, found := errors.AsType[*os.PathError](err); found && filepath.Dir(failed.Path) == s.temporary {
+		err = fmt.Errorf("%w. Set TMPDIR to a directory with room for the snapshot", err)
+	}
+	return file.Name(), err
+}
+
+// copySnapshot copies a local snapshot to the first host. K3s downloads one in the bucket itself.
+func (r *run) copySnapshot(ctx context.Context) error {
+	machine, first := r.first()
+	if r.source.file == "" || first.report.Claim == machine.Spec.ProviderID {
+		return nil
+	}
+	file := r.source.file
+	if r.source.encrypted {
+		if err := r.openSnapshotFile(ctx); err != nil {
+			return err
+		}
+		file = r.source.database
+	}
+	return onEach([]*host{first}, func(h *host) error {
+		return h.copyFile(ctx, file, r.source.onHost, func() { r.progress.say(h.name, "Copying the snapshot") })
+	})
+}

@@ -1,0 +1,59 @@
+package up
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"strings"
+
+	"github.com/capk3s/capk3s/plugin/internal/output"
+)
+
+// A creation that has failed can start over with different settings, once "down" has verified that no host has anything left of it. The
+// files of that attempt are renamed, not deleted, because the cluster may have uploaded snapshots.
+
+// removedSuffix replaces the suffix of a backup in the name of the file that records that verification.
+const removedSuffix = ".removed"
+
+func removalRecordOf(backup string) string {
+	return strings.TrimSuffix(backup, backupSuffix) + removedSuffix
+}
+
+func (b *blueprint) isUnfinishedCreation() bool { return b.unfinished() && b.snapshot() == "" }
+
+// wasRemoved reports whether a backup is that of an unfinished creation that "down" has removed.
+func (b *blueprint) wasRemoved() bool {
+	return b.isUnfinishedCreation() && fileExists(removalRecordOf(b.file))
+}
+
+// recordRemoval lets the next "up" start over.
+func (t *teardown) recordRemoval() error {
+	b := t.blueprint
+	if newest, err := t.newestBackup(); err != nil || newest != b.file || !b.isUnfinishedCreation() || b.wasRemoved() {
+		return err
+	}
+	return output.CreateFile(removalRecordOf(b.file), []byte("The creation that wrote the backup of this name was removed. The next up starts over.\n"))
+}
+
+// startOverPhases returns nil unless the command replaces a removed creation.
+func (r *run) startOverPhases() []phase {
+	if r.removed == nil {
+		return nil
+	}
+	return []phase{{"Rename the files of the removed attempt", changes, r.retireRemovedAttempt}}
+}
+
+// retireRemovedAttempt renames the kubeconfig before the backup, so that the command can be repeated after an interruption.
+func (r *run) retireRemovedAttempt(context.Context) error {
+	backup := r.removed.file
+	for _, rename := range [][2]string{
+		{r.kubeconfigFile(), strings.TrimSuffix(backup, backupSuffix) + ".kubeconfig" + canceledSuffix},
+		{backup, backup + canceledSuffix},
+	} {
+		if err := output.RenameFile(rename[0], rename[1]); err != nil && !os.IsNotExist(err) {
+			return fmt.Errorf("renaming a file of the removed cluster: %w", err)
+		}
+	}
+	r.progress.say(r.name, "Starting over. The keys of the removed attempt are now in %s", backup+canceledSuffix)
+	return os.Remove(removalRecordOf(backup))
+}
