@@ -5,14 +5,12 @@ import (
 	"errors"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
 	"github.com/capk3s/capk3s/bootstrap/internal/nodeconfig"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/existinghosts"
 	"github.com/capk3s/capk3s/internal/token/joinsecret"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
@@ -44,27 +42,6 @@ func joinTokenIsSupported(s *scope) *refusal.Error {
 		return nil
 	}
 	return invalid(errors.New("joinToken cannot be PerMachine, because " + cause + ". Remove the field, or set it to Shared"))
-}
-
-// recordDefaultJoinToken records on the KThreesConfig whether the worker gets its own token by default, so that the control plane
-// provider creates that token. The spec is not changed, because it belongs to the template. Call it only while the bootstrap data
-// is not final.
-func (r *Reconciler) recordDefaultJoinToken(ctx context.Context, s *scope) error {
-	// An existing host gets its bootstrap data over SSH, so it has no user data that others could read.
-	hasUserData := !existinghosts.IsMachineKind(s.owner.infrastructure)
-	wanted := ""
-	if s.config.Spec.JoinToken == "" && hasUserData && whyNoOwnToken(s) == "" {
-		wanted = string(bootstrapv1.PerMachineJoinToken)
-	}
-	if s.config.Annotations[bootstrapv1.DefaultJoinTokenAnnotation] == wanted {
-		return nil
-	}
-	base := s.config.DeepCopy()
-	metav1.SetMetaDataAnnotation(&s.config.ObjectMeta, bootstrapv1.DefaultJoinTokenAnnotation, wanted)
-	if wanted == "" {
-		delete(s.config.Annotations, bootstrapv1.DefaultJoinTokenAnnotation)
-	}
-	return r.patchMetadata(ctx, s.config, base)
 }
 
 // readToken reads the token that the node joins with: the Machine's own token if it has one, and otherwise the cluster's token.

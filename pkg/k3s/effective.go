@@ -5,6 +5,7 @@ import (
 	"path"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -106,6 +107,15 @@ func UsesDatastore(spec *bootstrapv1.KThreesConfigSpec) bool {
 		c["datastore-endpoint"] = "set"
 	}
 	return c.WithDropIns(spec).HasDatastore()
+}
+
+// AcceptsBootstrapTokens reports whether an agent can join servers with this spec by a bootstrap token. K3s lets kube-apiserver
+// authenticate such a token, so a flag in a field or a drop-in file can disable it.
+func AcceptsBootstrapTokens(spec *bootstrapv1.KThreesConfigSpec) bool {
+	c := Config{}
+	c.setList("kube-apiserver-arg", spec.ServerConfig.KubeAPIServerArg)
+	enabled, err := strconv.ParseBool(c.WithDropIns(spec).lastArg("kube-apiserver-arg", "enable-bootstrap-token-auth"))
+	return enabled || err != nil
 }
 
 // MaySetElsewhere reports whether the named K3s setting might be set in a way that the operator cannot evaluate. This is the case

@@ -163,3 +163,11 @@ func TestSnapshotSettingsOf_UsesDropInsOnlyIfAllAreKnown(t *testing.T) {
 	spec = specWith(t, "files: [{path: "+DropInDir+"/keys.yaml, contentFrom: {secret: {name: s, key: k}}}]", bucket)
 	assert.Nil(t, SnapshotSettingsOf(spec, S3Credentials{}).Bucket)
 }
+
+func TestAcceptsBootstrapTokens_FollowsTheLastFlag(t *testing.T) {
+	const disabled = `serverConfig: {kubeAPIServerArg: ["--enable-bootstrap-token-auth=false"]}`
+	assert.True(t, AcceptsBootstrapTokens(specWith(t, `{}`)))
+	assert.False(t, AcceptsBootstrapTokens(specWith(t, disabled)))
+	assert.False(t, AcceptsBootstrapTokens(specWith(t, `{}`, `kube-apiserver-arg+: [enable_bootstrap_token_auth=0]`)))
+	assert.True(t, AcceptsBootstrapTokens(specWith(t, disabled, `kube-apiserver-arg+: [enable-bootstrap-token-auth]`)))
+}
