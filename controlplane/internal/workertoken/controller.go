@@ -191,11 +191,9 @@ func (r *Reconciler) reconcileToken(ctx context.Context, s *scope, token joinsec
 		return outcome{}, err
 	}
 	if current.holdsRemediation() && isRestored(record) {
-		exists, err := r.checkNode(ctx, s, current)
-		if err != nil {
+		if current, err = r.followRestore(ctx, s, current); err != nil {
 			return r.unavailable(ctx, s, true, err), nil
 		}
-		current = current.observeNode(s.machine, exists, s.now)
 		if err := r.writeStateAndHold(ctx, s, current); err != nil {
 			return outcome{}, err
 		}

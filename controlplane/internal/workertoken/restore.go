@@ -94,30 +94,49 @@ func (s state) observeNode(machine *clusterv1.Machine, exists bool, now time.Tim
 	return s
 }
 
-// checkNode reports whether the workload cluster has the Machine's Node. It does not use the Machine's conditions, which may predate
-// the restore. It gives a Node that has rejoined its provider ID, because some infrastructure providers set that only once.
-func (r *Reconciler) checkNode(ctx context.Context, s *scope, current state) (exists bool, err error) {
+// followRestore returns the state after looking for the Machine's Node in the restored cluster. It gives a Node that has rejoined
+// its provider ID, because some infrastructure providers set that only once.
+func (r *Reconciler) followRestore(ctx context.Context, s *scope, current state) (state, error) {
 	workload, err := r.workloadClient(ctx, s)
 	if err != nil {
-		return false, err
+		return current, err
 	}
-	providerID := s.machine.Spec.ProviderID
-	if !s.machine.Status.NodeRef.IsDefined() {
-		// The Machine comes from a backup, so the name of its Node is unknown.
-		nodes := &corev1.NodeList{}
-		err := workload.List(ctx, nodes)
-		return slices.ContainsFunc(nodes.Items, func(node corev1.Node) bool { return node.Spec.ProviderID == providerID }), err
+	node, err := findNode(ctx, workload, s.machine)
+	if err != nil {
+		return current, err
 	}
-	node := &corev1.Node{}
-	if err := workload.Get(ctx, client.ObjectKey{Name: s.machine.Status.NodeRef.Name}, node); err != nil {
-		return false, client.IgnoreNotFound(err)
+	hasRejoined := node != nil && !current.RejoinUntil.IsZero()
+	if hasRejoined && node.Spec.ProviderID == "" {
+		patch := client.MergeFrom(node.DeepCopy())
+		node.Spec.ProviderID = s.machine.Spec.ProviderID
+		if err := workload.Patch(ctx, node, patch); err != nil {
+			return current, err
+		}
 	}
-	if current.RejoinUntil.IsZero() || node.Spec.ProviderID != "" {
-		return true, nil
+	return current.observeNode(s.machine, node != nil, s.now), nil
+}
+
+// findNode returns the Machine's Node, or nil if the workload cluster lacks it. It does not use the Machine's conditions, which may
+// predate the restore.
+func findNode(ctx context.Context, workload client.Reader, machine *clusterv1.Machine) (*corev1.Node, error) {
+	if machine.Status.NodeRef.IsDefined() {
+		node := &corev1.Node{}
+		if err := workload.Get(ctx, client.ObjectKey{Name: machine.Status.NodeRef.Name}, node); err != nil {
+			return nil, client.IgnoreNotFound(err)
+		}
+		return node, nil
 	}
-	patch := client.MergeFrom(node.DeepCopy())
-	node.Spec.ProviderID = providerID
-	return true, workload.Patch(ctx, node, patch)
+	// The Machine comes from a backup, so the name of its Node is unknown.
+	nodes := &corev1.NodeList{}
+	if err := workload.List(ctx, nodes); err != nil {
+		return nil, err
+	}
+	for i := range nodes.Items {
+		if node := &nodes.Items[i]; node.Spec.ProviderID == machine.Spec.ProviderID {
+			return node, nil
+		}
+	}
+	return nil, nil
 }
 
 // writeStateAndHold records the state, and holds or releases the Machine's remediation accordingly.
