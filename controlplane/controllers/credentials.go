@@ -43,7 +43,8 @@ func (r *Reconciler) recovery(s *scope) *credentials.Recovery {
 	usesBucket := bucket != nil || settings.Effective("etcd-s3") == "true" || listedInBucket
 	return &credentials.Recovery{
 		Keeper: r.keeper(s), Record: s.record, External: usesBucket || !s.embeddedEtcd() || settings.HasDatastore(), Bucket: bucket,
-		Version: spec.Version, Encrypted: encrypted.Enabled, InUse: s.hasServerWithNode(),
+		Version: spec.Version, InUse: s.hasServerWithNode(),
+		Encrypted: encrypted.Enabled, EncryptionField: spec.KThreesConfigSpec.ServerConfig.SecretsEncryption,
 	}
 }
 

@@ -14,6 +14,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	clusterctlv1 "sigs.k8s.io/cluster-api/cmd/clusterctl/api/v1alpha3"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -53,6 +54,9 @@ type Recovery struct {
 	// Version is the K3s version, and Encrypted is the servers' setting secrets-encryption.
 	Version   string
 	Encrypted bool
+
+	// EncryptionField is the spec's serverConfig.secretsEncryption, or nil if it is not set.
+	EncryptionField *bool
 }
 
 // Name returns the name of the recovery Secret. Its suffix identifies the data and its keys, so it is the same after a move or a
@@ -140,8 +144,11 @@ func (r *Recovery) fill(secret *corev1.Secret, copies []byte) {
 		secret.Data = map[string][]byte{}
 	}
 	secret.Data[copiesKey] = copies
-	// Encryption cannot be turned off, but the Secret with its drop-in file can be deleted before the Cluster.
-	encrypted := r.Encrypted || string(secret.Data[encryptionKey]) == "true"
+	// The Secret with a drop-in file can be deleted before the Cluster, so a missing setting does not end the encryption. Only a
+	// restore of an unencrypted snapshot does, and that needs the field.
+	wasEncrypted := string(secret.Data[encryptionKey]) == "true"
+	staysEncrypted := wasEncrypted && ptr.Deref(r.EncryptionField, true)
+	encrypted := r.Encrypted || staysEncrypted
 	settings := map[string]string{"version": r.Version, encryptionKey: strconv.FormatBool(encrypted)}
 	if r.Bucket != nil {
 		settings["bucket"], settings["folder"] = r.Bucket.Bucket, r.Bucket.Folder

@@ -67,6 +67,20 @@ func TestRecoveryUpdate_CopiesTheKeysAndSettingsOnce(t *testing.T) {
 	assert.Empty(t, f.writes)
 }
 
+func TestRecoveryUpdate_EndsTheEncryptionOnlyWithTheField(t *testing.T) {
+	f, r, result := withBucket(t)
+	update := func() string {
+		require.NoError(t, r.Update(t.Context(), &result))
+		return string(f.secret(t, r.Name()).Data["secrets-encryption"])
+	}
+	r.EncryptionField = new(false)
+	assert.Equal(t, "true", update(), "the field contradicts the servers")
+	r.Encrypted, r.EncryptionField = false, nil
+	assert.Equal(t, "true", update(), "the drop-in file is gone")
+	r.EncryptionField = new(false)
+	assert.Equal(t, "false", update(), "an unencrypted snapshot was restored")
+}
+
 func TestRecoveryUpdate_KeepsCopiesOfLostAndUnverifiedKeys(t *testing.T) {
 	f, r, _ := withBucket(t)
 	before := f.copies(t, r)
