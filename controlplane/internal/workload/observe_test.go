@@ -158,6 +158,9 @@ func TestObserve_SendsOnlyTheRequestsThatTheQueryNeeds(t *testing.T) {
 			query: Query{Phase: starting}, failing: "ServerNodes", requests: "HasNode ServerNodes Members LacksEndpointName ClusterUID",
 			want: func(o *Observation) { o.Nodes, o.NodesErr = nil, errInjected },
 		},
+		"the first server cannot read an existing datastore": {
+			query: Query{Phase: starting, ExternalDatastore: true}, failing: "Ready", requests: "HasNode Ready", want: unreachable,
+		},
 		"no supervisor client for the first server": {query: Query{Phase: starting}, failing: "Supervisor", want: unreachable},
 		"the restored server is ready":              {query: Query{Phase: restoring}, requests: "Members Ready ServerNodes Members LacksEndpointName ClusterUID"},
 		"the restored server is not ready":          {query: Query{Phase: restoring}, failing: "Ready", requests: "Members Ready", want: unreachable},
