@@ -161,7 +161,7 @@ func TestReconcileKubeconfig_RenewsByPatch(t *testing.T) {
 			require.NotEqual(t, before.Data, after.Data)
 			event := <-f.recorder.Events
 			require.Contains(t, event, tc.why)
-			require.Contains(t, event, " "+KubeconfigRenewedEvent+" ")
+			require.Contains(t, event, " KubeconfigRenewed ")
 			require.Equal(t, f.Certificates.ServerCABundle(), f.config(t).Clusters["c"].CertificateAuthorityData)
 
 			f.cached.Reset()

@@ -105,11 +105,6 @@ func Reference(controlPlane *controlplanev1.KThreesControlPlane) metav1.OwnerRef
 	return ControlPlaneOwner(controlPlane).Reference()
 }
 
-// HasController reports whether the KThreesControlPlane is the Secret's controller. The API version and the UID are not compared.
-func HasController(secret *corev1.Secret, controlPlane *controlplanev1.KThreesControlPlane) bool {
-	return ControlPlaneOwner(controlPlane).Controls(secret)
-}
-
 // RefersTo reports whether ref references the KThreesControlPlane with the given name. The API version and the UID are not
 // compared.
 func RefersTo(ref metav1.OwnerReference, controlPlane string) bool {
