@@ -39,8 +39,8 @@ type status struct {
 			Alarms                []string
 		}
 	}
-	Secrets, Custody []kept
-	Conditions       []metav1.Condition
+	Secrets    []kept
+	Conditions []metav1.Condition
 }
 
 type kept struct {
@@ -145,7 +145,6 @@ func TestStatus_ShowsSecretControllersAndExpiry(t *testing.T) {
 	f.createSecrets(t)
 	result, r := runJSON[status](t, f, "status", "c")
 	require.Zero(t, r.code, r.err)
-	assert.Equal(t, result.Secrets, result.Custody, "the key that v0.1.0 printed")
 	year := 365 * 24 * time.Hour
 	inOneYear, inTenYears, inThirtyYears := time.Now().Add(year), time.Now().Add(10*year), time.Now().Add(30*year)
 	for name, expiry := range map[string]*time.Time{

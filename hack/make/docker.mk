@@ -12,8 +12,6 @@ DOWNLOADED_K3S := $(CAPK3S_CACHE)/k3s-releases
 QUICK_START_K3S = $(sort $(shell grep -o 'v1\.[0-9.]*+k3s[0-9]*' docs/quick-start.md))
 # GROUP selects groups of test-real or test-vm, as a regular expression. Empty means all.
 GROUP ?=
-# ONLINE=1 makes test-docker run test-real.
-ONLINE ?=
 
 # $(call selected,GROUPS): not empty if GROUP selects one of the groups.
 selected = $(shell printf '%s\n' $(1) | grep -Ex '$(or $(GROUP),.*)')
@@ -34,12 +32,8 @@ define docker_test
 	$(show_totals)
 endef
 
-ifeq ($(filter-out 0,$(ONLINE)),)
 test-docker: $(if $(IS_ROOT),docker-deps docker-binaries) ## Run the quick start and other scenarios with the docker provider and systemd, as root
 	$(call docker_test,60m,^TestDocker$$)
-else
-test-docker: test-real
-endif
 
 test-real test-vm test-faults bench-real: export override K3S_DIR := $(abspath $(or $(K3S_DIR),$(DOWNLOADED_K3S)))
 # Only the hosted groups run a kubelet in the management cluster, whose API server must not be older.

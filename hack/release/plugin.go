@@ -36,22 +36,22 @@ func (f Files) addPlugins(o Options) error {
 	return nil
 }
 
-// addPlugin compiles a plugin into the directory, and adds its binary, its archive and its SBOM.
+// addPlugin compiles a plugin into the directory, and adds its archive and its SBOM.
 func (f Files) addPlugin(o Options, plugin, platform, directory string) error {
-	plain := plainPluginFile(plugin, platform)
-	binary := filepath.Join(directory, plain)
+	name := pluginFile(plugin, platform, "")
+	binary := filepath.Join(directory, name)
 	if err := compile(platform, "./pkg/plugin/cmd/"+plugin, binary, "-X", "github.com/capk3s/capk3s/plugin.release="+o.Version); err != nil {
 		return err
 	}
-	var err error
-	if f[plain], err = os.ReadFile(binary); err != nil {
-		return fmt.Errorf("reading %s: %w", plain, err)
+	content, err := os.ReadFile(binary)
+	if err != nil {
+		return fmt.Errorf("reading %s: %w", name, err)
 	}
-	if f[pluginFile(plugin, platform, archiveSuffix)], err = archive(plugin, platform, f[plain]); err != nil {
-		return fmt.Errorf("packing %s: %w", plain, err)
+	if f[name+archiveSuffix], err = archive(plugin, platform, content); err != nil {
+		return fmt.Errorf("packing %s: %w", name, err)
 	}
 	if !o.SkipSBOMs {
-		f[pluginFile(plugin, platform, sbomSuffix)], err = sbom(binary, o.Version)
+		f[name+sbomSuffix], err = sbom(binary, o.Version)
 	}
 	return err
 }

@@ -109,11 +109,7 @@ func (f Files) WriteTo(directory string) error {
 		return fmt.Errorf("creating the release directory: %w", err)
 	}
 	for name, content := range f {
-		mode := os.FileMode(0o644)
-		if isPlainPlugin(name) {
-			mode = 0o755
-		}
-		if err := os.WriteFile(filepath.Join(directory, name), content, mode); err != nil {
+		if err := os.WriteFile(filepath.Join(directory, name), content, 0o644); err != nil {
 			return fmt.Errorf("writing the release: %w", err)
 		}
 	}

@@ -20,6 +20,5 @@ func (f Files) addTemplates() error {
 			return fmt.Errorf("reading a template: %w", err)
 		}
 	}
-	f.addPreviousClass()
 	return nil
 }

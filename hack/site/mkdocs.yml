@@ -10,7 +10,6 @@ validation:
   absolute_links: warn
   unrecognized_links: warn
   anchors: warn
-not_in_nav: /hardening.md # Released CRDs cite this page.
 
 theme:
   name: material
@@ -53,7 +52,7 @@ nav:
   - Hosts over SSH: ssh.md
   - Sites behind NAT: nat.md
   - Operate existing hosts: existing-host-operations.md
-  - k0smotron (deprecated): k0smotron.md
+  - k0smotron: k0smotron.md
 - Recover:
   - Disaster recovery: disaster-recovery.md
   - Troubleshooting: troubleshooting.md

@@ -96,7 +96,7 @@ func (p *provider) classTemplates(objects map[string]*yaml.Node) []classTemplate
 	} else {
 		at(control, "kthreesConfigSpec", "agentConfig")
 		config := object(text("kthreesConfigSpec"), at(control, "kthreesConfigSpec"))
-		if p.InPlace {
+		if p.ExistingHosts {
 			// Never is the default. A class that does not set the field lets a user allow replacements for one cluster.
 			remove(at(control, "rollout", "strategy"), "inPlace")
 			set(config, "rollout", at(control, "rollout"))

@@ -64,9 +64,6 @@ func (p *provider) files() (map[string][]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	if p.ExistingHosts && !p.InPlace {
-		return map[string][]byte{"cluster-template-" + p.Name + ".yaml": cluster}, nil
-	}
 	class, err := newClass(p, cluster)
 	if err != nil {
 		return nil, err

@@ -52,10 +52,9 @@ type provider struct {
 	CloudController *cloudController `yaml:"cloudController"`
 	// QuotedRanges is true if the provider's guide sets POD_CIDR and SERVICE_CIDR with quotes of their own.
 	QuotedRanges bool `yaml:"quotedRanges"`
-	// ExistingHosts is true if the machines are a fixed set of hosts. The flavor then needs no spare host, and has no health checks.
+	// ExistingHosts is true if the machines are a fixed set of hosts. The flavor then updates them in place, needs no spare host, and has no
+	// health checks.
 	ExistingHosts bool `yaml:"existingHosts"`
-	// InPlace is true if the flavor updates its hosts in place. Other existing hosts get no class.
-	InPlace bool `yaml:"inPlace"`
 
 	// Hosted describes the provider's hosted flavor. It is nil if there is none.
 	Hosted *hosted `yaml:"hosted"`

@@ -14,10 +14,13 @@ import (
 	"k8s.io/client-go/util/cert"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	"github.com/capk3s/capk3s/hack/checkout"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostscript"
 )
 
-// testK0smotron follows docs/k0smotron.md with the real provider, and migrates the cluster with a spare host.
+// testK0smotron creates a cluster of the removed flavor ssh with the real provider, follows docs/k0smotron.md, and migrates the cluster
+// with a spare host.
 func (s *dockerSuite) testK0smotron(t *testing.T) {
 	s.startK0smotron(t)
 	c, want := s.prepareSite(t, "k0smotron", 3), clusterSpec{Servers: 1, Workers: 1, Version: s.current}
@@ -26,7 +29,10 @@ func (s *dockerSuite) testK0smotron(t *testing.T) {
 	doc := readSection(t, "k0smotron.md", "Add the hosts")
 	c.runAsUser(saveAs("host.yaml", doc.yaml[0])+doc.sh[0], documented, "192.0.2.11:22")
 	c.runAsUser(doc.sh[0], "kubectl create", "#", documented, "192.0.2.12:22", "-servers", "-workers")
-	c.createFrom("k0smotron.md", "", "192.0.2.10", "192.0.2.10 CONTROL_PLANE_MAX_SURGE=1", "count 3", "count 1 --worker-machine-count 1")
+	template := filepath.Join(checkout.Root(), "test", "e2e", "testdata", "cluster-template-ssh.yaml")
+	generate := "CONTROL_PLANE_ENDPOINT_IP=192.0.2.10 CONTROL_PLANE_MAX_SURGE=1 clusterctl generate cluster my-cluster --from " + hostscript.Words(template) +
+		" --kubernetes-version " + c.version + " --control-plane-machine-count 1 --worker-machine-count 1 >my-cluster.yaml\n"
+	c.createBy(section{sh: []string{generate, "kubectl apply -f my-cluster.yaml\n"}}, "")
 	c.awaitSpec(want)
 	c.awaitMovable()
 	c.mark("kept")

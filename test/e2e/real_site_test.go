@@ -85,7 +85,12 @@ func (c *siteCluster) createFrom(page, patch string, replacements ...string) {
 // createWith creates the cluster as a page describes. patches are results of [kustomizePatch].
 func (c *siteCluster) createWith(page, patches string, replacements ...string) {
 	c.t.Helper()
-	doc := readSection(c.t, page, "Create the cluster")
+	c.createBy(readSection(c.t, page, "Create the cluster"), patches, replacements...)
+}
+
+// createBy runs two blocks of commands. The first writes my-cluster.yaml, and the second applies the patched file.
+func (c *siteCluster) createBy(doc section, patches string, replacements ...string) {
+	c.t.Helper()
 	patches += kustomizePatch("KThreesControlPlane", "spec: {kthreesConfigSpec: {agentConfig: "+allowCgroupV1+"}}") +
 		kustomizePatch("KThreesConfigTemplate", "spec: {template: {spec: {agentConfig: "+allowCgroupV1+"}}}")
 	c.runAsUser("export KUBE_VIP_IMAGE="+environment.VirtualIPImage+"\n"+doc.sh[0]+saveAs("kustomization.yaml", "resources: [my-cluster.yaml]\npatches:\n"+patches)+

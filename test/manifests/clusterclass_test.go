@@ -25,9 +25,6 @@ import (
 
 func TestTemplates_ClustersOfTheClusterClassesAreAccepted(t *testing.T) {
 	for name := range flavours {
-		if flavours[name].withoutClass {
-			continue
-		}
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			namespace := env.Namespace(t)

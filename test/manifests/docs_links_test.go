@@ -89,7 +89,7 @@ func TestAlerts_LinkToTheirOwnSections(t *testing.T) {
 func TestDocs_KeepTheTargetsThatReleasesCite(t *testing.T) {
 	for _, target := range []string{
 		"bootstrap.md", "certificates.md#separate-cas-that-share-a-root", "coming-from-cluster-api-k3s.md",
-		"deletion.md#delete-all-servers", "disaster-recovery.md", "hardening.md", "hosted.md#back-up-and-restore", "hosted.md#limits",
+		"deletion.md#delete-all-servers", "disaster-recovery.md", "hosted.md#back-up-and-restore", "hosted.md#limits",
 		"join-token.md", "monitoring.md#alerts", "node-tasks.md#manual-recovery", "token-rotation.md#recover-lost-tokens",
 		"token-rotation.md#recover-from-the-loss-of-all-servers", "worker-tokens.md",
 	} {

@@ -46,7 +46,6 @@ type flavour struct {
 	chart string
 	// existingHosts is true for a flavor without health checks.
 	existingHosts bool
-	withoutClass  bool
 }
 
 const external = "external"
@@ -91,7 +90,6 @@ var flavours = map[string]flavour{
 		infrastructure: "v1alpha2", cluster: "ProxmoxCluster", machine: "ProxmoxMachineTemplate",
 		providerID: "proxmox://{{ ds.meta_data.instance_id }}", endpoint: true,
 	},
-	"ssh": {infrastructure: "v1beta2", cluster: "RemoteCluster", machine: "RemoteMachineTemplate", endpoint: true, existingHosts: true, withoutClass: true},
 	"vsphere": {
 		infrastructure: "v1beta2", cluster: "VSphereCluster", machine: "VSphereMachineTemplate", cloudProvider: external,
 		chart: "vsphere-cpi", endpoint: true,
@@ -137,10 +135,7 @@ func TestTemplates_AreAllTested(t *testing.T) {
 	}
 	var names, files []string
 	for _, name := range all {
-		names = append(names, "cluster-template-"+name+".yaml")
-		if !flavours[name].withoutClass {
-			names = append(names, "cluster-template-"+name+"-topology.yaml", "clusterclass-k3s-"+name+".yaml")
-		}
+		names = append(names, "cluster-template-"+name+".yaml", "cluster-template-"+name+"-topology.yaml", "clusterclass-k3s-"+name+".yaml")
 		assert.Contains(t, string(doc), "\n| `"+name+"` |")
 	}
 	entries, err := os.ReadDir(templatesFolder)

@@ -189,10 +189,7 @@ func TestTemplates_ListTheirRequiredVariablesAndDefaults(t *testing.T) {
 
 func TestTemplates_ClassVariablesStayText(t *testing.T) {
 	t.Parallel()
-	for name, flavour := range flavours {
-		if flavour.withoutClass {
-			continue
-		}
+	for name := range flavours {
 		templates := objectsIn(t, filepath.Join(templatesFolder, "clusterclass-k3s-"+name+".yaml"))
 		plain, topology := readTemplate(t, "cluster-template-"+name+".yaml"), readTemplate(t, "cluster-template-"+name+"-topology.yaml")
 		for _, text := range awkwardTexts {

@@ -16,6 +16,5 @@ machine:
     pool: ${CLUSTER_NAME}-workers
 virtualIP: true
 existingHosts: true
-inPlace: true
 examples:
   CONTROL_PLANE_ENDPOINT_IP: 192.0.2.10

@@ -58,10 +58,6 @@ type status struct {
 	// RotateTokensAfter is the time of a token rotation that is scheduled for the future. It is omitted if there is none.
 	RotateTokensAfter metav1.Time `json:"rotateTokensAfter,omitzero"`
 
-	// Custody is a copy of the Secrets field. v0.1.0 printed that list under the JSON key "custody", which existing scripts may
-	// still read.
-	Custody []secretStatus `json:"custody"`
-
 	now time.Time
 }
 
@@ -116,7 +112,7 @@ get the server token, or if the providers need cert-manager and it is missing (i
 For a hosted control plane, the command shows the datastore and the Pods instead of Machines and etcd (in JSON: "hosted"). It
 also reports lost data, and a control plane that the operator does not reconcile.
 
-With -o json, the Secrets are listed under "secrets", and again under the deprecated key "custody".`,
+With -o json, the Secrets are listed under "secrets".`,
 		func(ctx context.Context, s *target.Scope) error { return c.Report(readStatus(ctx, s, c.Now())) })
 	cmd.Example = `  clusterctl k3s status my-cluster -n my-namespace
   clusterctl k3s status kthreescontrolplane/my-cluster-control-plane -o json`
@@ -132,7 +128,7 @@ func readStatus(ctx context.Context, s *target.Scope, now time.Time) (*status, e
 	result := &status{
 		Namespace: s.Cluster.Namespace, Cluster: s.Cluster.Name, Kind: cp.Kind.Name, ControlPlane: cp.Meta.Name, Version: *cp.Version,
 		Paused: annotations.IsPaused(s.Cluster, cp.Object), Deleting: !cp.Meta.DeletionTimestamp.IsZero(),
-		Replicas: cp.Replicas, Secrets: secrets, Custody: secrets, Conditions: append([]metav1.Condition{}, cp.Object.GetConditions()...),
+		Replicas: cp.Replicas, Secrets: secrets, Conditions: append([]metav1.Condition{}, cp.Object.GetConditions()...),
 		RolloutStopped: target.DescribeCondition(s.StoppedRollout()), now: now,
 		ProviderProblem: s.Client.ProviderProblem(ctx, s.Cluster),
 	}

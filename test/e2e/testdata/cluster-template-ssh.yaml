@@ -1,4 +1,4 @@
-# Deprecated: use the flavor existing-hosts.
+# The flavor ssh, which releases up to v0.10.0 published. The group k0smotron tests that its clusters keep working.
 # Existing hosts that k0smotron reaches over SSH, with a virtual IP from kube-vip. The hosts are PooledRemoteMachines in the pools
 # <cluster>-servers and <cluster>-workers. The infrastructure provider sets the provider IDs. Needs k0smotron v2.1 or later.
 apiVersion: cluster.x-k8s.io/v1beta2
