@@ -17,7 +17,7 @@ import (
 
 	"github.com/capk3s/capk3s/internal/input/jsonstream"
 	"github.com/capk3s/capk3s/internal/remote/isolation"
-	"github.com/capk3s/capk3s/internal/setup/webhooklimit"
+	"github.com/capk3s/capk3s/internal/webhooklimit"
 )
 
 // Path is the URL path of the conversion webhook.

@@ -19,7 +19,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/setup/webhooklimit"
+	"github.com/capk3s/capk3s/internal/webhooklimit"
 )
 
 func controlPlaneJSON(version, spec string) string {

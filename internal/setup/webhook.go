@@ -24,7 +24,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/conversion"
-	"github.com/capk3s/capk3s/internal/setup/webhooklimit"
+	"github.com/capk3s/capk3s/internal/webhooklimit"
 )
 
 // certificatePoll is the interval between checks for a missing webhook certificate.
