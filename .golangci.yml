@@ -15,52 +15,106 @@ linters:
     - staticcheck
     - unused
   settings:
-    # The import direction: main, internal/setup, controllers, their internal packages, pkg, the top-level internal packages, the API.
+    # The layers, from the bottom: api; the shared pkg and internal; a provider's internal, and plugin; controllers; internal/setup and
+    # the main packages. Code imports only its own layer and those below. Go itself hides a provider's internal from all other folders.
     depguard:
       rules:
         # API packages import only each other.
         api:
           list-mode: lax
-          files: ["${base-path}/bootstrap/api/**", "${base-path}/controlplane/api/**", "${base-path}/infrastructure/api/**", "!$test"]
+          files:
+            - "${base-path}/bootstrap/api/**"
+            - "${base-path}/controlplane/api/**"
+            - "${base-path}/infrastructure/api/**"
+            - "!$test"
           allow:
             - github.com/capk3s/capk3s/bootstrap/api/
             - github.com/capk3s/capk3s/controlplane/api/
+            - github.com/capk3s/capk3s/infrastructure/api/
           deny:
-            - pkg: github.com/capk3s/capk3s/bootstrap/
-            - pkg: github.com/capk3s/capk3s/controlplane/
-            - pkg: github.com/capk3s/capk3s/internal/
-            - pkg: github.com/capk3s/capk3s/pkg/
-        # Only internal/setup imports a controller.
-        below-controllers:
+            - pkg: github.com/capk3s/capk3s/
+        # The shared layer. bootstrap/rendered belongs to it: it is the only entry to the bootstrap provider's renderers.
+        shared:
           list-mode: lax
-          files: ["${base-path}/main.go", "${base-path}/bootstrap/**", "${base-path}/controlplane/**", "${base-path}/infrastructure/**", "${base-path}/internal/**", "${base-path}/pkg/**", "!${base-path}/internal/setup/**", "!$test"]
+          files:
+            - "${base-path}/bootstrap/rendered/**"
+            - "${base-path}/internal/**"
+            - "${base-path}/pkg/**"
+            - "!${base-path}/internal/setup/**"
+            - "!${base-path}/pkg/plugin/cmd/**"
+            - "!$test"
           deny:
             - pkg: github.com/capk3s/capk3s/bootstrap/controllers
             - pkg: github.com/capk3s/capk3s/controlplane/controllers
             - pkg: github.com/capk3s/capk3s/infrastructure/controllers
-            - pkg: github.com/capk3s/capk3s/test/
-        # pkg imports these packages, so they may use only pkg/k3s and pkg/refusal. inplace and speccheck are above bootstrap/rendered.
-        shared-internal:
-          list-mode: lax
-          files: ["${base-path}/internal/**", "!${base-path}/internal/{operation/inplace,setup,spec/speccheck}/**", "!$test"]
-          allow:
-            - github.com/capk3s/capk3s/pkg/k3s
-            - github.com/capk3s/capk3s/pkg/refusal
-          deny:
-            - pkg: github.com/capk3s/capk3s/bootstrap/rendered
-            - pkg: github.com/capk3s/capk3s/internal/operation/inplace
             - pkg: github.com/capk3s/capk3s/internal/setup
-            - pkg: github.com/capk3s/capk3s/internal/spec/speccheck
-            - pkg: github.com/capk3s/capk3s/pkg/
+            - pkg: github.com/capk3s/capk3s/plugin
+        # A provider's controllers are above its internal packages, and no provider imports the controllers of a different one.
+        providers:
+          list-mode: lax
+          files:
+            - "${base-path}/bootstrap/**"
+            - "${base-path}/controlplane/**"
+            - "${base-path}/infrastructure/**"
+            - "!$test"
+          deny:
+            - pkg: github.com/capk3s/capk3s/bootstrap/controllers
+            - pkg: github.com/capk3s/capk3s/controlplane/controllers
+            - pkg: github.com/capk3s/capk3s/infrastructure/controllers
+            - pkg: github.com/capk3s/capk3s/internal/setup
+            - pkg: github.com/capk3s/capk3s/plugin
+        # The plugins are beside the providers.
+        plugin:
+          list-mode: lax
+          files:
+            - "${base-path}/plugin/**"
+            - "!$test"
+          deny:
+            - pkg: github.com/capk3s/capk3s/bootstrap/controllers
+            - pkg: github.com/capk3s/capk3s/controlplane/controllers
+            - pkg: github.com/capk3s/capk3s/infrastructure/controllers
+            - pkg: github.com/capk3s/capk3s/internal/setup
+        # Commands do not import each other, and the libraries beside them import no command. up is above both.
+        plugin-commands:
+          list-mode: lax
+          files:
+            - "${base-path}/plugin/internal/**"
+            - "!${base-path}/plugin/internal/up/**"
+          deny:
+            - pkg: github.com/capk3s/capk3s/plugin/internal/command/
+            - pkg: github.com/capk3s/capk3s/plugin/internal/up
+        # The binaries contain no test harness and no build tool.
+        product:
+          list-mode: lax
+          files:
+            - "${base-path}/main.go"
+            - "${base-path}/bootstrap/**"
+            - "${base-path}/config/**"
+            - "${base-path}/controlplane/**"
+            - "${base-path}/infrastructure/**"
+            - "${base-path}/internal/**"
+            - "${base-path}/pkg/**"
+            - "${base-path}/plugin/**"
+            - "!$test"
+          deny:
+            - pkg: github.com/capk3s/capk3s/hack/
+            - pkg: github.com/capk3s/capk3s/test/
         # The token and CA packages are below the code that renders bootstrap data.
         keys:
           list-mode: lax
-          files: ["${base-path}/pkg/certs/**", "${base-path}/pkg/clustersecret/**", "${base-path}/internal/initialization/**", "${base-path}/pkg/k3s/**", "${base-path}/pkg/token/**", "!$test"]
+          files:
+            - "${base-path}/internal/initialization/**"
+            - "${base-path}/pkg/certs/**"
+            - "${base-path}/pkg/clustersecret/**"
+            - "${base-path}/pkg/k3s/**"
+            - "${base-path}/pkg/refusal/**"
+            - "${base-path}/pkg/token/**"
+            - "!$test"
           deny:
             - pkg: github.com/capk3s/capk3s/bootstrap/rendered
-            - pkg: github.com/capk3s/capk3s/internal/spec/speccheck
+            - pkg: github.com/capk3s/capk3s/internal/operation/inplace
             - pkg: github.com/capk3s/capk3s/internal/outdated
-            - pkg: github.com/capk3s/capk3s/plugin
+            - pkg: github.com/capk3s/capk3s/internal/spec/speccheck
         # These packages serve control planes with and without Machines.
         any-owner:
           list-mode: lax
@@ -69,16 +123,6 @@ linters:
             - pkg: github.com/capk3s/capk3s/controlplane/internal/machines
             - pkg: github.com/capk3s/capk3s/controlplane/internal/snapshots
             - pkg: sigs.k8s.io/cluster-api/util/collections
-        # The plugin's commands do not import each other. Only "up" is composed of other commands.
-        plugin-commands:
-          list-mode: lax
-          files: ["${base-path}/plugin/internal/**", "!${base-path}/plugin/internal/up/**"]
-          allow:
-            - github.com/capk3s/capk3s/plugin/internal/cli
-            - github.com/capk3s/capk3s/plugin/internal/output
-            - github.com/capk3s/capk3s/plugin/internal/target
-          deny:
-            - pkg: github.com/capk3s/capk3s/plugin/internal/
         # etcd performs no I/O.
         etcd:
           list-mode: lax
