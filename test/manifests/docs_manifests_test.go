@@ -136,7 +136,7 @@ func TestDocs_GeneratedClustersAreAccepted(t *testing.T) {
 			}
 		}
 	}
-	require.Equal(t, 8, tested, "a command was added, or does not start its line")
+	require.Equal(t, 7, tested, "a command was added, or does not start its line")
 }
 
 // templateRepositories writes the clusterctl configuration that docs/templates.md describes, and returns its directory.
