@@ -10,7 +10,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/internal/nodeconfig"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/input"
+	"github.com/capk3s/capk3s/internal/legacy"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/pkg/token"
@@ -37,7 +37,7 @@ func (r *Reconciler) readForeignToken(ctx context.Context, s *scope, node *nodec
 	if len(secret.Data[key]) == 0 {
 		key = "value"
 	}
-	s.joinToken = strings.TrimSpace(strings.Join(input.Lines(secret.Data[key]), "\n"))
+	s.joinToken = legacy.SecretText(secret.Data[key])
 	if s.joinToken == "" || strings.ContainsFunc(s.joinToken, unicode.IsControl) {
 		return refusal.New(controlplanev1.TokenInvalidReason, "Secret %s has no valid token in the key %s. Store the join token there, as a single line", secret.Name, key)
 	}

@@ -14,23 +14,35 @@ import (
 	"github.com/capk3s/capk3s/internal/input"
 )
 
-func TestNewTextReader_ConvertsToUTF8WithLF(t *testing.T) {
+func TestReadText_ConvertsToUTF8WithLF(t *testing.T) {
 	for name, saved := range map[string]string{
-		"UTF-8":                "aö\n\n",
-		"UTF-8 with BOM":       "\xef\xbb\xbfaö\n\n",
-		"CRLF":                 "aö\r\n\r\n",
-		"CR":                   "aö\r\r",
-		"UTF-16LE":             "\xff\xfea\x00\xf6\x00\r\x00\n\x00\n\x00",
-		"UTF-16BE":             "\xfe\xff\x00a\x00\xf6\x00\n\x00\n",
-		"UTF-16LE without BOM": "a\x00\xf6\x00\n\x00\n\x00",
-		"UTF-16BE without BOM": "\x00a\x00\xf6\x00\n\x00\n",
-		"UTF-32LE":             "\xff\xfe\x00\x00a\x00\x00\x00\xf6\x00\x00\x00\n\x00\x00\x00\n\x00\x00\x00",
+		"UTF-8":              "aö\n\n",
+		"UTF-8 with BOM":     "\xef\xbb\xbfaö\n\n",
+		"concatenated files": "\ufeffaö\r\n\ufeff\r\n",
+		"CRLF":               "aö\r\n\r\n",
+		"CR":                 "aö\r\r",
+		"UTF-16LE":           "\xff\xfea\x00\xf6\x00\r\x00\n\x00\n\x00",
+		"UTF-16BE":           "\xfe\xff\x00a\x00\xf6\x00\n\x00\n",
 	} {
-		text, err := io.ReadAll(iotest.OneByteReader(input.NewTextReader(strings.NewReader(saved))))
+		text, err := input.ReadText(input.Stdin, iotest.OneByteReader(strings.NewReader(saved)), input.MaxKeyFile)
 		require.NoError(t, err, name)
 		assert.Equal(t, "aö\n\n", string(text), name)
 	}
 	assert.Equal(t, "a\xf6", string(input.Text([]byte("a\xf6"))), "bytes that are not UTF-8 stay")
+}
+
+func TestReadText_NamesTheLineAndTheEncodingOfOtherFiles(t *testing.T) {
+	for _, tc := range []struct{ saved, line, encoding string }{
+		{"a\r\n\xf6\r\n", "line 2", "Windows-1252"},
+		{"a\x00\n\x00", "line 1", "UTF-16 without a byte order mark"},
+		{"\x00a\x00\n", "line 1", "UTF-16 without a byte order mark"},
+		{"\xff\xfe\x00\x00a\x00\x00\x00", "line 1", "UTF-32"},
+		{"\x00\x00\xfe\xff\x00\x00\x00a", "line 1", "UTF-32"},
+	} {
+		_, err := input.ReadText(input.Stdin, strings.NewReader(tc.saved), input.MaxKeyFile)
+		require.ErrorIs(t, err, input.ErrEncoding, "%q", tc.saved)
+		assert.Regexp(t, "^standard input, "+tc.line+": .*"+tc.encoding, err.Error())
+	}
 }
 
 func TestRead_EnforcesTheLimitForFilesAndStreams(t *testing.T) {

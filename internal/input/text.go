@@ -1,85 +1,75 @@
-// Package input reads user-supplied files within size limits, in the encodings that common editors and shells produce.
+// Package input reads user-supplied files within size limits. A text file is UTF-8, or UTF-16 with a byte order mark.
 // Its errors never quote the content.
 package input
 
 import (
-	"bufio"
 	"bytes"
+	"errors"
+	"fmt"
 	"io"
 	"strings"
+	"unicode/utf8"
 
-	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/encoding/unicode/utf32"
 	"golang.org/x/text/transform"
 )
 
 // BOM is the byte order mark in UTF-8.
 const BOM = "\ufeff"
 
-// NewTextReader converts r to UTF-8 without a byte order mark, with LF line ends. It detects UTF-16 and UTF-32 in both byte
-// orders. Other bytes pass unchanged, so the result is not necessarily valid UTF-8.
+// ErrEncoding means that a file is not text in a supported encoding.
+var ErrEncoding = errors.New("the file is not UTF-8 text. Windows-1252, UTF-32 and UTF-16 without a byte order mark are not supported. " +
+	"Save it as UTF-8, or unpack it if it is compressed")
+
+// lineEnds converts line endings to LF. A byte order mark follows one if files were concatenated.
+var lineEnds = strings.NewReplacer("\r\n"+BOM, "\n", "\n"+BOM, "\n", "\r\n", "\n", "\r", "\n")
+
+// NewTextReader removes the byte order mark of r, and converts UTF-16 to UTF-8. Other bytes pass unchanged.
 func NewTextReader(r io.Reader) io.Reader {
-	buffered := bufio.NewReader(r)
-	head, _ := buffered.Peek(4) // The next Read reports a failure.
-	decoder := encodingOf(string(head)).NewDecoder()
-	if bytes.HasPrefix(head, []byte(BOM)) {
-		_, _ = buffered.Discard(len(BOM)) // Peek has buffered these bytes.
-	}
-	return &lineEnds{from: transform.NewReader(buffered, decoder)}
+	return transform.NewReader(r, unicode.BOMOverride(transform.Nop))
 }
 
-// Text converts content to UTF-8 with LF line endings and no byte order mark. See [NewTextReader] for the supported encodings.
+// Text decodes content with [NewTextReader], and converts its line endings to LF. It does not validate the result; [Decode] does.
 func Text(content []byte) []byte {
-	text, _ := io.ReadAll(NewTextReader(bytes.NewReader(content))) // The decoders replace invalid input and never fail.
-	return text
+	text, _ := io.ReadAll(NewTextReader(bytes.NewReader(content))) // The decoder replaces invalid UTF-16 and never fails.
+	return []byte(lineEnds.Replace(string(text)))
 }
 
-// Lines returns the lines of [Text] without surrounding white space and byte order marks. Blank lines are kept, so that an index
-// gives the line number.
-func Lines(content []byte) []string {
-	lines := strings.Split(string(Text(content)), "\n")
+// Decode is like [Text], but returns [ErrEncoding] with a line number if the result has invalid UTF-8 or a zero byte.
+func Decode(content []byte) ([]byte, error) {
+	text := Text(content)
+	number := 0
+	for line := range bytes.Lines(text) {
+		number++
+		if !utf8.Valid(line) || bytes.IndexByte(line, 0) >= 0 {
+			return nil, fmt.Errorf("line %d: %w", number, ErrEncoding)
+		}
+	}
+	return text, nil
+}
+
+// ReadText returns the result of [Decode] for a file that [Read] reads.
+func ReadText(name string, stdin io.Reader, limit int64) ([]byte, error) {
+	content, err := Read(name, stdin, limit)
+	if err != nil {
+		return nil, err
+	}
+	text, err := Decode(content)
+	if err != nil {
+		return nil, fmt.Errorf("%s, %w", DisplayName(name), err)
+	}
+	return text, nil
+}
+
+// Lines returns the lines of [Decode] without surrounding white space. Blank lines are kept, so that an index gives the line number.
+func Lines(content []byte) ([]string, error) {
+	text, err := Decode(content)
+	if err != nil {
+		return nil, err
+	}
+	lines := strings.Split(string(text), "\n")
 	for i, line := range lines {
-		lines[i] = strings.TrimSpace(strings.TrimPrefix(strings.TrimSpace(line), BOM))
+		lines[i] = strings.TrimSpace(line)
 	}
-	return lines
-}
-
-// encodingOf detects the encoding from the first four bytes. UTF-16 without a byte order mark is recognized by its zero bytes.
-func encodingOf(head string) encoding.Encoding {
-	switch {
-	case head == "\xff\xfe\x00\x00", head == "\x00\x00\xfe\xff":
-		return utf32.UTF32(utf32.LittleEndian, utf32.UseBOM)
-	case strings.HasPrefix(head, "\xff\xfe"), strings.HasPrefix(head, "\xfe\xff"):
-		return unicode.UTF16(unicode.LittleEndian, unicode.UseBOM)
-	case len(head) < 4:
-		return encoding.Nop
-	case head[0] != 0 && head[1] == 0 && head[2] != 0 && head[3] == 0:
-		return unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM)
-	case head[0] == 0 && head[1] != 0 && head[2] == 0 && head[3] != 0:
-		return unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM)
-	}
-	return encoding.Nop
-}
-
-// lineEnds is a reader that replaces CRLF and CR with LF.
-type lineEnds struct {
-	from    io.Reader
-	afterCR bool
-}
-
-func (l *lineEnds) Read(p []byte) (int, error) {
-	n, err := l.from.Read(p)
-	kept := 0
-	for _, b := range p[:n] {
-		skip := l.afterCR && b == '\n'
-		if l.afterCR = b == '\r'; l.afterCR {
-			b = '\n'
-		}
-		if !skip {
-			p[kept] = b
-			kept++
-		}
-	}
-	return kept, err
+	return lines, nil
 }

@@ -15,7 +15,7 @@ import (
 
 	"golang.org/x/crypto/ssh"
 
-	"github.com/capk3s/capk3s/internal/input"
+	"github.com/capk3s/capk3s/internal/legacy"
 )
 
 // Found holds the entries of a known_hosts file for some names, and all revocations.
@@ -28,7 +28,7 @@ type Found struct {
 type line struct{ marker, patterns, key string }
 
 // Find reads a known_hosts file once for many names, which have the form HOST or [HOST]:PORT. Like OpenSSH, it skips malformed
-// lines, but not a malformed revocation.
+// lines, but not a malformed revocation. It accepts every encoding that a Secret may have, so decode a user's file first.
 func Find(ctx context.Context, knownHosts []byte, names []string) (*Found, error) {
 	f := &Found{byName: map[string][]entry{}}
 	lines, err := f.parse(knownHosts)
@@ -67,9 +67,9 @@ func Find(ctx context.Context, knownHosts []byte, names []string) (*Found, error
 
 // parse stores the revocations, and returns the other lines.
 func (f *Found) parse(knownHosts []byte) (lines []line, _ error) {
-	for i, text := range strings.Split(string(input.Text(knownHosts)), "\n") {
+	for i, text := range legacy.SecretLines(knownHosts) {
 		var l line
-		fields := strings.Fields(strings.TrimPrefix(text, input.BOM))
+		fields := strings.Fields(text)
 		if len(fields) == 0 || fields[0][0] == '#' {
 			continue
 		}

@@ -12,15 +12,13 @@ import (
 
 	"golang.org/x/crypto/ssh"
 
-	"github.com/capk3s/capk3s/internal/input"
+	"github.com/capk3s/capk3s/internal/legacy"
 )
 
 // ParsePrivateKey reads a key in OpenSSH's or a PEM format. Its errors have no subject, as in "has a passphrase".
+// It accepts every encoding that a Secret may have, so decode a user's file first.
 func ParsePrivateKey(content []byte) (ssh.Signer, error) {
-	var text []byte
-	for line := range bytes.Lines(input.Text(content)) {
-		text = append(append(text, bytes.TrimSpace(line)...), '\n')
-	}
+	text := []byte(legacy.SecretText(content) + "\n")
 	// OpenSSL writes the curve before the key.
 	if block, rest := pem.Decode(text); block != nil && block.Type == "EC PARAMETERS" {
 		text = rest

@@ -3,9 +3,8 @@ package tokentext
 
 import (
 	"slices"
-	"strings"
 
-	"github.com/capk3s/capk3s/internal/input"
+	"github.com/capk3s/capk3s/internal/legacy"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -38,7 +37,7 @@ func Parse(value []byte) ([]Reading, error) {
 }
 
 func clean(value []byte) (Reading, error) {
-	hash, user, password, err := k3s.ParseToken(strings.TrimSpace(strings.Join(input.Lines(value), "\n")))
+	hash, user, password, err := k3s.ParseToken(legacy.SecretText(value))
 	if err != nil {
 		return Reading{}, err
 	}

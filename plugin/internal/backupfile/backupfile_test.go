@@ -124,18 +124,39 @@ func TestFile_NamesTheDefectAndQuotesNothing(t *testing.T) {
 	}
 }
 
+func passphraseOf(t *testing.T, file string) string {
+	t.Helper()
+	passphrase, err := backupfile.Passphrase([]byte(file))
+	require.NoError(t, err)
+	return passphrase
+}
+
+func TestPassphrase_RefusesAnEncodingThatStillOpensExistingBackups(t *testing.T) {
+	for name, file := range map[string]string{
+		"UTF-16LE without BOM": "c\x00l\x00\xe9\x00\n\x00",
+		"UTF-16BE without BOM": "\x00c\x00l\x00\xe9",
+		"UTF-32LE":             "\xff\xfe\x00\x00c\x00\x00\x00l\x00\x00\x00\xe9\x00\x00\x00",
+	} {
+		_, err := backupfile.Passphrase([]byte(file))
+		require.ErrorIs(t, err, input.ErrEncoding, name)
+		assert.Equal(t, []string{"cl\u00e9", file}, backupfile.Passphrases([]byte(file))[:2], name)
+		_, err = backupfile.ParseIdentities([]byte(file))
+		assert.ErrorIs(t, err, input.ErrEncoding, name)
+	}
+}
+
 func TestPassphrases_IncludeThoseOfEarlierReleases(t *testing.T) {
 	const plain = "correct horse"
 	released := func(file string) string { return strings.TrimRight(file, "\r\n") } // As v0.6.0 read the file.
 	for name, file := range savedForms(plain + "\n") {
-		assert.Equal(t, plain, backupfile.Passphrase([]byte(file)), name)
+		assert.Equal(t, plain, passphraseOf(t, file), name)
 		assert.Contains(t, backupfile.Passphrases([]byte(file)), released(file), name)
 		if name != "white space" {
 			assert.Contains(t, backupfile.Passphrases([]byte(plain)), released(file), "%s, opened with the plain passphrase", name)
 		}
 	}
 	const random = " \xf6\r\x80 "
-	assert.Equal(t, random, backupfile.Passphrase([]byte(random+"\n")), "a binary file is not decoded")
+	assert.Equal(t, random, passphraseOf(t, random+"\n"), "a binary file is not decoded")
 }
 
 func TestUnlockWithPassphrase_RefusesAWorkFactorAboveTheMemoryLimit(t *testing.T) {
@@ -151,7 +172,7 @@ func TestUnlockWithPassphrase_RefusesAWorkFactorAboveTheMemoryLimit(t *testing.T
 func TestPassphrases_IncludeBothFormsOfAccents(t *testing.T) {
 	forms := []string{"cl\u00e9", "cle\u0301"}
 	for _, typed := range forms {
-		assert.Equal(t, typed, backupfile.Passphrase([]byte(typed)), "the age CLI needs the same bytes")
+		assert.Equal(t, typed, passphraseOf(t, typed), "the age CLI needs the same bytes")
 		assert.ElementsMatch(t, forms, backupfile.Passphrases([]byte(typed))[:2])
 	}
 }

@@ -44,8 +44,9 @@ type File struct {
 func Open(name string, stdin io.Reader) (*File, error) {
 	f := &File{name: input.DisplayName(name)}
 	err := f.open(name, stdin, input.MaxBackup)
-	if tooLarge := (*input.TooLargeError)(nil); errors.As(err, &tooLarge) {
-		err = fmt.Errorf("%w. Check that you passed the right file. To restore a backup of this size, run: age --decrypt FILE | kubectl create --filename=-", err)
+	if _, tooLarge := errors.AsType[*input.TooLargeError](err); tooLarge {
+		err = fmt.Errorf("%w. Check that you passed the right file. "+
+			"To restore a backup of this size, run: age --decrypt FILE | kubectl create --filename=-", err)
 	}
 	if err != nil {
 		f.Close()
@@ -85,7 +86,8 @@ func (f *File) open(name string, stdin io.Reader, limit int64) (err error) {
 	case bytes.HasPrefix(text, []byte(binaryIntro)):
 		return f.damaged()
 	default:
-		return fmt.Errorf("%s is not a backup: it is not encrypted with age. Pass the file that clusterctl k3s backup wrote", f.name)
+		return fmt.Errorf("%s is not a backup: it is not encrypted with age. Pass the file that clusterctl k3s backup wrote. "+
+			"ASCII armor must be UTF-8, or UTF-16 with a byte order mark", f.name)
 	}
 	encrypted, err := f.encrypted()
 	if err != nil {
@@ -111,8 +113,8 @@ func (f *File) HasPassphrase() bool { return bytes.Contains(f.header, []byte("\n
 // backup.
 func (f *File) Unlock(identities ...age.Identity) error {
 	key, err := age.DecryptHeader(f.header, identities...)
-	switch noMatch := (*age.NoIdentityMatchError)(nil); {
-	case errors.As(err, &noMatch):
+	switch _, noMatch := errors.AsType[*age.NoIdentityMatchError](err); {
+	case noMatch:
 		return ErrWrongKey
 	// Match the error text with which the age library rejects a file whose scrypt work factor is above maxWorkFactor.
 	case err != nil && strings.Contains(err.Error(), "work factor too large"):
@@ -185,7 +187,16 @@ func (f *File) encrypted() (io.Reader, error) {
 	if err != nil || !f.armored {
 		return r, err
 	}
-	return armor.NewReader(&trimmedLines{lines: bufio.NewScanner(input.NewTextReader(r))}), nil
+	lines := bufio.NewScanner(input.NewTextReader(r))
+	lines.Split(splitAtCROrLF)
+	return armor.NewReader(&trimmedLines{lines: lines}), nil
+}
+
+func splitAtCROrLF(data []byte, atEOF bool) (advance int, line []byte, _ error) {
+	if i := bytes.IndexAny(data, "\r\n"); i >= 0 {
+		return i + 1, data[:i], nil
+	}
+	return bufio.ScanLines(data, atEOF)
 }
 
 // trimmedLines is a reader that drops blank lines and the white space around each line, because age's ASCII armor allows neither.

@@ -9,10 +9,10 @@ import (
 	"unicode/utf8"
 
 	"filippo.io/age"
-	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/capk3s/capk3s/internal/input"
+	"github.com/capk3s/capk3s/internal/legacy"
 )
 
 // ParseRecipients returns the public keys in the content of a file or a flag. It accepts post-quantum and X25519 keys.
@@ -28,8 +28,12 @@ func ParseIdentities(content []byte) ([]age.Identity, error) {
 
 // parseKeys parses one line at a time, so that an error can give the line number instead of age's message, which may quote a key.
 func parseKeys[Key any](content []byte, parse func(io.Reader) ([]Key, error), keyType string) ([]Key, error) {
+	lines, err := input.Lines(content)
+	if err != nil {
+		return nil, err
+	}
 	var keys []Key
-	for i, line := range input.Lines(content) {
+	for i, line := range lines {
 		// Accept the "Public key: " prefix, because age-keygen prints it and users often copy the whole line.
 		line = strings.TrimPrefix(line, "Public key: ")
 		if line == "" || strings.HasPrefix(line, "#") {
@@ -48,33 +52,30 @@ func parseKeys[Key any](content []byte, parse func(io.Reader) ([]Key, error), ke
 }
 
 // Passphrase returns the passphrase for new backups from the content of a passphrase file: its text, without blank lines and without white
-// space around lines. A binary file is used unchanged, apart from trailing newlines. The result is empty for a blank file.
-func Passphrase(content []byte) string {
-	if text := input.Text(content); !utf8.Valid(text) {
-		return legacyPassphrase(content)
+// space around lines. The result is empty for a blank file. Text in an unsupported encoding gives [input.ErrEncoding].
+//
+// A binary file, such as random bytes, is used unchanged, apart from trailing newlines. Its owner could not convert it to text without
+// changing the passphrase.
+func Passphrase(content []byte) (string, error) {
+	lines, err := input.Lines(content)
+	if err == nil {
+		return strings.Join(slices.DeleteFunc(lines, func(line string) bool { return line == "" }), "\n"), nil
 	}
-	return strings.Join(slices.DeleteFunc(input.Lines(content), func(line string) bool { return line == "" }), "\n")
+	if binary := legacy.Passphrase(content); !utf8.ValidString(binary) {
+		return binary, nil
+	}
+	return "", err
 }
 
-// legacyPassphrase returns the passphrase that releases up to v0.6.0 derived from a passphrase file.
-func legacyPassphrase(content []byte) string { return strings.TrimRight(string(content), "\r\n") }
-
-// Passphrases takes the content of a passphrase file and returns the passphrases to try on a backup, most likely first.
-//
-// There are several because systems write accents in composed or decomposed form, and because releases up to v0.6.0 used the file's
-// raw bytes as the passphrase. An old backup may therefore need a different encoding, such as UTF-16 or UTF-8 with a byte order mark.
+// Passphrases takes the content of a passphrase file and returns the passphrases to try on a backup, most likely first. There are
+// several because systems write accents in composed or decomposed form, and because earlier releases read the file differently.
 func Passphrases(content []byte) []string {
-	plain := Passphrase(content)
-	all := []string{plain, legacyPassphrase(content)}
+	current, _ := Passphrase(content) // A file that is refused for new backups still opens existing backups.
+	plain := legacy.Passphrase(content)
+	all := []string{current, plain, legacy.RawPassphrase(content)}
 	if plain != "" && utf8.ValidString(plain) {
 		all = append(all, norm.NFC.String(plain), norm.NFD.String(plain))
-		all = append(all, input.BOM+plain, plain+" ") // "echo text > file" in cmd.exe adds the space.
-		for _, order := range []unicode.Endianness{unicode.LittleEndian, unicode.BigEndian} {
-			for _, end := range []string{"\r\n", "\n", ""} {
-				saved, _ := unicode.UTF16(order, unicode.UseBOM).NewEncoder().Bytes([]byte(plain + end)) // Encoding valid UTF-8 cannot fail.
-				all = append(all, legacyPassphrase(saved))
-			}
-		}
+		all = append(all, legacy.RawPassphrasesOf(plain)...)
 	}
 	var unique []string
 	for _, passphrase := range all {

@@ -43,9 +43,6 @@ func (d document) atOffset(offset int) Position {
 
 // appendDocuments splits a file at the markers "---" and "...". It drops documents that have only comments and directives.
 func appendDocuments(documents []document, file string, text []byte) ([]document, error) {
-	if bytes.Contains(text, []byte("\n"+input.BOM)) { // Concatenated files each start with a byte order mark.
-		text = bytes.ReplaceAll(text, []byte("\n"+input.BOM), []byte("\n"))
-	}
 	start, from, empty := Position{File: file, Line: 1}, 0, true
 	end := func(to int) error {
 		if empty {
@@ -89,7 +86,7 @@ func (d document) check() error {
 	for offset := 0; offset < len(d.text); {
 		r, size := utf8.DecodeRune(d.text[offset:])
 		if r == utf8.RuneError && size == 1 || r < ' ' && r != '\n' && r != '\t' {
-			return d.atOffset(offset).errorf("the file is not UTF-8 or UTF-16 text. Save it as UTF-8, or unpack it if it is compressed")
+			return d.atOffset(offset).errorf("%v", input.ErrEncoding)
 		}
 		offset += size
 	}
@@ -102,7 +99,8 @@ func (d document) check() error {
 // tooLarge returns the error for a document above the size limits. how is empty, or a clause to insert after "the document" that
 // says how the size was measured.
 func (d document) tooLarge(how string) error {
-	return d.start.errorf("the document%s exceeds the limit of %d MiB or %d values (map entries and list items). Split the document, or remove it from the input", how, MaxDocument>>20, input.MaxValues)
+	return d.start.errorf("the document%s exceeds the limit of %d MiB or %d values (map entries and list items). "+
+		"Split the document, or remove it from the input", how, MaxDocument>>20, input.MaxValues)
 }
 
 func tooManyObjects(at Position) error {

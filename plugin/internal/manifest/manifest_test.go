@@ -96,6 +96,14 @@ func TestRead_NamesTheLineAndQuotesNothing(t *testing.T) {
 	}
 }
 
+func TestReadRepository_ReportsItsOwnKindsInAnUnsupportedEncoding(t *testing.T) {
+	directory := t.TempDir()
+	withoutBOM := strings.Join(strings.Split("# comment\nkind: KThreesConfig\n", ""), "\x00") + "\x00"
+	require.NoError(t, os.WriteFile(filepath.Join(directory, "a.yaml"), []byte(withoutBOM), 0o600))
+	_, err := manifest.ReadRepository([]string{directory}, false, nil)
+	assert.ErrorContains(t, err, "a.yaml, line 1: "+input.ErrEncoding.Error())
+}
+
 func TestRead_ReadsDirectoriesAsKubectl(t *testing.T) {
 	t.Chdir(t.TempDir())
 	require.NoError(t, os.MkdirAll(filepath.Join("d", "sub"), 0o700))

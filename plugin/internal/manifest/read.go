@@ -197,7 +197,7 @@ func (r *reader) readFile(name string) error {
 	}
 	r.seen[filepath.Clean(name)] = true
 	content, err := input.Read(name, r.stdin, input.MaxManifests-r.size)
-	if tooLarge := (*input.TooLargeError)(nil); errors.As(err, &tooLarge) {
+	if tooLarge, found := errors.AsType[*input.TooLargeError](err); found {
 		return fmt.Errorf("including %s, the input is larger than the limit of %d MiB: pass only the manifests of this cluster",
 			tooLarge.Name, input.MaxManifests>>20)
 	}

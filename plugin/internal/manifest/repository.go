@@ -1,6 +1,7 @@
 package manifest
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/json"
 	"errors"
@@ -56,7 +57,8 @@ func isOwnManifest(text []byte, err error) bool {
 			return ownHeader.Match(header.APIVersion) || ownHeader.Match(header.Kind)
 		}
 	}
-	return ownKind.Match(text)
+	// Ignore zero bytes, so that a manifest in an unsupported encoding is reported instead of skipped.
+	return ownKind.Match(bytes.ReplaceAll(text, []byte{0}, nil))
 }
 
 func isHelmTemplate(file string) bool {

@@ -36,7 +36,7 @@ func (k *userKeys) load(file string, stdin io.Reader) error {
 	if file == "" {
 		return nil
 	}
-	content, err := input.Read(file, stdin, input.MaxKeyFile)
+	content, err := input.ReadText(file, stdin, input.MaxKeyFile)
 	if err != nil {
 		return err
 	}
@@ -73,7 +73,7 @@ func (k *userKeys) forHost(files []string) (signers []ssh.Signer) {
 		return []ssh.Signer{k.named}
 	}
 	for _, file := range files {
-		if content, err := input.Read(file, strings.NewReader(""), input.MaxKeyFile); err == nil {
+		if content, err := input.ReadText(file, strings.NewReader(""), input.MaxKeyFile); err == nil {
 			if signer, err := k.signerFor(content); err == nil {
 				signers = append(signers, signer)
 			}

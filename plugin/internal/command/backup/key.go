@@ -70,9 +70,14 @@ func (k *backupKey) load(stdin io.Reader, restoring bool) error {
 	if k.passphraseSource, err = input.Read(k.passphraseFile, stdin, input.MaxKeyFile); err != nil {
 		return fmt.Errorf("reading the passphrase (--passphrase-file): %w", err)
 	}
-	// Reject a whitespace-only passphrase when creating a backup. Accept it when restoring, because earlier releases allowed it.
+	// Reject a whitespace-only passphrase or an unsupported encoding when creating a backup. Accept them when restoring, because
+	// earlier releases allowed them.
+	forNewBackup, err := backupfile.Passphrase(k.passphraseSource)
+	if err != nil && !restoring {
+		return fmt.Errorf("reading the passphrase (--passphrase-file): %s, %w", input.DisplayName(k.passphraseFile), err)
+	}
 	isEmpty := len(backupfile.Passphrases(k.passphraseSource)) == 0
-	isBlankForNewBackup := !restoring && backupfile.Passphrase(k.passphraseSource) == ""
+	isBlankForNewBackup := !restoring && forNewBackup == ""
 	if isEmpty || isBlankForNewBackup {
 		return fmt.Errorf("there is no passphrase in %s", input.DisplayName(k.passphraseFile))
 	}
@@ -143,7 +148,9 @@ func (k *backupKey) encrypter(ctx context.Context, file io.Writer) (io.WriteClos
 		}
 		passphrase := string(source)
 		if k.passphraseFile != "" {
-			passphrase = backupfile.Passphrase(source)
+			if passphrase, err = backupfile.Passphrase(source); err != nil {
+				return nil, fmt.Errorf("reading the passphrase (--passphrase-file): %s, %w", input.DisplayName(k.passphraseFile), err)
+			}
 		}
 		recipient, err := age.NewScryptRecipient(passphrase)
 		if err != nil {

@@ -25,7 +25,7 @@ import (
 
 // newSecrets returns a Secret for each host. It has only that host's keys, because the user's other hosts are private.
 func (o options) newSecrets(ctx context.Context, hosts []host, stdin io.Reader) (secrets []client.Object, _ error) {
-	key, err := input.Read(o.keyFile, stdin, input.MaxKeyFile)
+	key, err := input.ReadText(o.keyFile, stdin, input.MaxKeyFile)
 	if err != nil {
 		return nil, err
 	}
@@ -50,7 +50,7 @@ func (o options) newSecrets(ctx context.Context, hosts []host, stdin io.Reader) 
 			TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"},
 			ObjectMeta: metav1.ObjectMeta{Namespace: o.namespace, Name: h.object.Spec.SecretName, Labels: map[string]string{clusterctlv1.ClusterctlMoveLabel: ""}},
 			Type:       infrav1.SecretType,
-			Data:       map[string][]byte{infrav1.PrivateKeyKey: input.Text(key), infrav1.KnownHostsKey: trust.File()},
+			Data:       map[string][]byte{infrav1.PrivateKeyKey: key, infrav1.KnownHostsKey: trust.File()},
 		}
 		if o.proxyURL != "" {
 			secret.Data[infrav1.ProxyURLKey] = []byte(o.proxyURL)
@@ -93,11 +93,11 @@ func (o options) findKeys(ctx context.Context, hosts []host, stdin io.Reader) (m
 			if _, err := os.Stat(file); errors.Is(err, fs.ErrNotExist) && o.knownHostsFile == "" {
 				continue
 			}
-			content, err := input.Read(file, stdin, input.MaxManifests)
+			content, err := input.ReadText(file, stdin, input.MaxManifests)
 			if err != nil {
 				return nil, err
 			}
-			all = append(append(all, input.Text(content)...), '\n')
+			all = append(append(all, content...), '\n')
 		}
 		var err error
 		if found[files], err = sshauth.Find(ctx, all, names[files]); err != nil {
