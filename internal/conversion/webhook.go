@@ -2,8 +2,10 @@ package conversion
 
 import (
 	"bufio"
+	"bytes"
 	"context"
 	"encoding/json"
+	jsonv2 "encoding/json/v2"
 	"errors"
 	"fmt"
 	"io"
@@ -15,7 +17,6 @@ import (
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
-	"github.com/capk3s/capk3s/internal/input/jsonstream"
 	"github.com/capk3s/capk3s/internal/remote/isolation"
 	"github.com/capk3s/capk3s/internal/webhooklimit"
 )
@@ -53,26 +54,38 @@ func Webhook() http.Handler {
 // review is a ConversionReview whose objects are converted in place.
 type review struct {
 	apiVersion, uid, desiredAPIVersion string
-	objects                            []json.RawMessage
+	objects                            []encodedObject
+}
+
+// encodedObject is an item of request.objects.
+type encodedObject []byte
+
+// UnmarshalJSON keeps a copy of the object.
+func (o *encodedObject) UnmarshalJSON(data []byte) error {
+	if len(data) < minObject {
+		return errors.New("an item of request.objects is not a Kubernetes object")
+	}
+	*o = bytes.Clone(data)
+	return nil
 }
 
 func (r *review) read(body io.Reader) error {
-	request := jsonstream.Fields{
-		"uid":               jsonstream.Into(&r.uid),
-		"desiredAPIVersion": jsonstream.Into(&r.desiredAPIVersion),
-		"objects": jsonstream.Items(func(object json.RawMessage) error {
-			if len(object) < minObject {
-				return errors.New("an item of request.objects is not a Kubernetes object")
-			}
-			r.objects = append(r.objects, object)
-			return nil
-		}),
+	var sent struct {
+		APIVersion string `json:"apiVersion"`
+		Request    struct {
+			UID               string          `json:"uid"`
+			DesiredAPIVersion string          `json:"desiredAPIVersion"`
+			Objects           []encodedObject `json:"objects"`
+		} `json:"request"`
 	}
-	err := jsonstream.Fields{"apiVersion": jsonstream.Into(&r.apiVersion), "request": request.Read}.Read(webhooklimit.NewDecoder(body))
-	if err == nil && r.desiredAPIVersion == "" {
+	if err := jsonv2.UnmarshalDecode(webhooklimit.NewDecoder(body), &sent); err != nil {
+		return err
+	}
+	if sent.Request.DesiredAPIVersion == "" {
 		return errors.New("request.desiredAPIVersion is missing")
 	}
-	return err
+	*r = review{apiVersion: sent.APIVersion, uid: sent.Request.UID, desiredAPIVersion: sent.Request.DesiredAPIVersion, objects: sent.Request.Objects}
+	return nil
 }
 
 func (r *review) convert(request *http.Request) error {

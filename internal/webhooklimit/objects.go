@@ -3,7 +3,7 @@ package webhooklimit
 import (
 	"bytes"
 	"context"
-	"encoding/json"
+	"encoding/json/jsontext"
 	"errors"
 	"io"
 	"net/http"
@@ -58,16 +58,17 @@ func OneObject(next http.Handler) http.Handler {
 	})
 }
 
-// NewDecoder returns a decoder that fails rather than buffer a value that [Admit] would refuse.
-func NewDecoder(body io.Reader) *json.Decoder {
+// NewDecoder returns a decoder that fails rather than buffer a value that [Admit] would refuse. It accepts duplicate names, because
+// detecting them needs memory for each name.
+func NewDecoder(body io.Reader) *jsontext.Decoder {
 	r := &readAhead{body: body}
-	r.decoder = json.NewDecoder(r)
+	r.decoder = jsontext.NewDecoder(r, jsontext.AllowDuplicateNames(true), jsontext.AllowInvalidUTF8(true))
 	return r.decoder
 }
 
 type readAhead struct {
 	body    io.Reader
-	decoder *json.Decoder
+	decoder *jsontext.Decoder
 	read    int64
 }
 

@@ -3,6 +3,9 @@ package undecodable
 import (
 	"context"
 	"encoding/json"
+	"encoding/json/jsontext"
+	jsonv2 "encoding/json/v2"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -16,9 +19,10 @@ import (
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/rest"
 	toolscache "k8s.io/client-go/tools/cache"
-
-	"github.com/capk3s/capk3s/internal/input/jsonstream"
 )
+
+// lenient accepts the JSON that client-go accepts, so that one object cannot fail the response that contains it.
+var lenient = jsonv2.JoinOptions(jsontext.AllowDuplicateNames(true), jsontext.AllowInvalidUTF8(true))
 
 // Source lists and watches one kind of custom resource. An undecodable object is absent until it is corrected. An uncached read
 // of it still fails, so a caller that confirms an absence never takes the object for deleted.
@@ -56,17 +60,23 @@ func (s Source) list(ctx context.Context, options metav1.ListOptions) (runtime.O
 	}
 	defer body.Close()
 	list := &metainternalversion.List{}
-	add := func(data json.RawMessage) error {
+	// Each item is decoded as it arrives, so the response is never in memory as a whole.
+	type item struct{}
+	add := jsonv2.UnmarshalFunc(func(data []byte, _ *item) error {
 		object, complete, err := s.decode(data)
 		if complete {
 			list.Items = append(list.Items, object)
 		}
 		return err
+	})
+	var response struct {
+		Metadata metav1.ListMeta `json:"metadata"`
+		Items    []item          `json:"items"`
 	}
-	fields := jsonstream.Fields{"metadata": jsonstream.Into(&list.ListMeta), "items": jsonstream.Items(add)}
-	if err := fields.Read(json.NewDecoder(body)); err != nil {
+	if err := jsonv2.UnmarshalRead(body, &response, lenient, jsonv2.WithUnmarshalers(add)); err != nil {
 		return nil, fmt.Errorf("reading the list of %s objects: %w", s.Kind.Kind, err)
 	}
+	list.ListMeta = response.Metadata
 	return list, nil
 }
 
@@ -77,7 +87,7 @@ func (s Source) watch(ctx context.Context, options metav1.ListOptions) (watch.In
 		return nil, err
 	}
 	reporter := apierrors.NewClientErrorReporter(http.StatusInternalServerError, http.MethodGet, "ClientWatchDecoding")
-	return watch.NewStreamWatcher(events{source: s, body: body, decoder: json.NewDecoder(body)}, reporter), nil
+	return watch.NewStreamWatcher(events{source: s, body: body, decoder: jsontext.NewDecoder(body, lenient)}, reporter), nil
 }
 
 // decode returns an object with only its metadata if the rest is undecodable.
@@ -106,26 +116,31 @@ func (s Source) decode(data []byte) (object runtime.Object, complete bool, err e
 type events struct {
 	source  Source
 	body    io.Closer
-	decoder *json.Decoder
+	decoder *jsontext.Decoder
 }
 
 // Decode implements [watch.Decoder]. An undecodable object causes a deletion, because its cached version is outdated.
 func (e events) Decode() (watch.EventType, runtime.Object, error) {
-	var action watch.EventType
-	var data json.RawMessage
-	fields := jsonstream.Fields{"type": jsonstream.Into(&action), "object": jsonstream.Into(&data)}
-	if err := fields.Read(e.decoder); err != nil {
+	var event struct {
+		Type   watch.EventType `json:"type"`
+		Object jsontext.Value  `json:"object"`
+	}
+	err := jsonv2.UnmarshalDecode(e.decoder, &event)
+	if errors.Is(err, io.ErrUnexpectedEOF) {
+		err = io.ErrUnexpectedEOF // The watcher recognizes a closed connection only by the unwrapped error.
+	}
+	if err != nil {
 		return "", nil, err
 	}
-	if action == watch.Error {
+	if event.Type == watch.Error {
 		status := &metav1.Status{}
-		return action, status, Decode(data, status)
+		return event.Type, status, Decode(event.Object, status)
 	}
-	object, complete, err := e.source.decode(data)
+	object, complete, err := e.source.decode(event.Object)
 	if !complete {
-		action = watch.Deleted
+		event.Type = watch.Deleted
 	}
-	return action, object, err
+	return event.Type, object, err
 }
 
 // Close implements [watch.Decoder].

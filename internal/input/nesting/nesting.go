@@ -3,7 +3,9 @@
 package nesting
 
 import (
+	"bytes"
 	"encoding/json"
+	"encoding/json/jsontext"
 	"fmt"
 
 	"go.yaml.in/yaml/v3"
@@ -34,23 +36,13 @@ var (
 
 // CheckJSON returns an error if data is nested too deeply. It does not report syntax errors.
 func CheckJSON(data []byte) error {
-	depth, inString := 0, false
-	for i := 0; i < len(data); i++ {
-		switch c := data[i]; {
-		case c == '\\':
-			i++
-		case c == '"':
-			inString = !inString
-		case inString:
-		case c == '{' || c == '[':
-			if depth++; depth > maxDepth {
-				return errDepth
-			}
-		case c == '}' || c == ']':
-			depth--
+	decoder := jsontext.NewDecoder(bytes.NewReader(data), json.DefaultOptionsV1())
+	for decoder.StackDepth() <= maxDepth {
+		if _, err := decoder.ReadToken(); err != nil {
+			return nil //nolint:nilerr // The caller's decoder stops at the same byte.
 		}
 	}
-	return nil
+	return errDepth
 }
 
 // Check returns an error if the first document of YAML or JSON exceeds a limit. It does not report syntax errors.

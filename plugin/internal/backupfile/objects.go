@@ -1,10 +1,10 @@
 package backupfile
 
 import (
-	"encoding/json"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"errors"
 	"fmt"
-	"io"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
@@ -35,9 +35,9 @@ func (f *File) Each(visit func(*unstructured.Unstructured) error) error {
 	}
 	source := &objectSource{from: plain}
 	var visitErr error
-	err = eachItem(source, func(object *unstructured.Unstructured) bool {
+	err = eachItem(source, func(object *unstructured.Unstructured) error {
 		visitErr = visit(object)
-		return visitErr == nil
+		return visitErr
 	})
 	switch {
 	case visitErr != nil:
@@ -52,60 +52,28 @@ func (f *File) Each(visit func(*unstructured.Unstructured) error) error {
 	return nil
 }
 
-// eachItem decodes the items of a JSON list, one at a time.
-func eachItem(source *objectSource, visit func(*unstructured.Unstructured) bool) error {
-	decoder := json.NewDecoder(source)
-	if token, err := decoder.Token(); err != nil || token != json.Delim('{') {
-		return errNoList
-	}
-	for count := 0; decoder.More(); {
-		key, err := decoder.Token()
-		if err != nil {
+// eachItem decodes the items of a JSON list, one at a time. It reads to the end of the file, because age detects truncation only there.
+func eachItem(source *objectSource, visit func(*unstructured.Unstructured) error) error {
+	type item struct{}
+	count := 0
+	decode := json.UnmarshalFunc(func(encoded []byte, _ *item) error {
+		source.read = 0
+		if count++; count > input.MaxObjects {
+			return errTooManyObjects
+		}
+		if countNodes(encoded) > maxObjectNodes {
+			return errObjectTooLarge
+		}
+		object := &unstructured.Unstructured{}
+		if err := object.UnmarshalJSON(encoded); err != nil {
 			return err
 		}
-		if key != "items" {
-			if err := decoder.Decode(&json.RawMessage{}); err != nil {
-				return err
-			}
-			continue
-		}
-		if token, err := decoder.Token(); err != nil || token != json.Delim('[') {
-			return errNoList
-		}
-		for ; decoder.More(); count++ {
-			if count == input.MaxObjects {
-				return errTooManyObjects
-			}
-			source.read = 0
-			object, err := decodeItem(decoder)
-			if err != nil || !visit(object) {
-				return err
-			}
-		}
-		if _, err := decoder.Token(); err != nil {
-			return err
-		}
+		return visit(object)
+	})
+	var list struct {
+		Items []item `json:"items"`
 	}
-	if _, err := decoder.Token(); err != nil {
-		return err
-	}
-	// Read to the end of the file, because age detects truncation only there.
-	if _, err := decoder.Token(); !errors.Is(err, io.EOF) {
-		return errNoList
-	}
-	return nil
-}
-
-func decodeItem(decoder *json.Decoder) (*unstructured.Unstructured, error) {
-	var encoded json.RawMessage
-	if err := decoder.Decode(&encoded); err != nil {
-		return nil, err
-	}
-	if countNodes(encoded) > maxObjectNodes {
-		return nil, errObjectTooLarge
-	}
-	object := &unstructured.Unstructured{}
-	return object, object.UnmarshalJSON(encoded)
+	return json.UnmarshalRead(source, &list, json.WithUnmarshalers(decode), jsontext.AllowDuplicateNames(true), jsontext.AllowInvalidUTF8(true))
 }
 
 // countNodes counts the values in a JSON document. Unlike [input.CountValues], it ignores punctuation inside strings. Otherwise a

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
+	"encoding/json/jsontext"
 	"errors"
 	"io"
 	"regexp"
@@ -87,20 +88,19 @@ func (p *parser) parseYAML(d document) error {
 // parseJSON parses a document that consists of one or more JSON values. Like kubectl, it falls back to YAML if that fails,
 // because a YAML document can also start with a brace or a bracket.
 func (p *parser) parseJSON(d document) error {
-	decoder := json.NewDecoder(bytes.NewReader(d.text))
+	decoder := jsontext.NewDecoder(bytes.NewReader(d.text), json.DefaultOptionsV1())
 	at, counted := d.start, 0
 	for first := true; ; first = false {
-		var value json.RawMessage
-		err := decoder.Decode(&value)
+		value, err := decoder.ReadValue()
 		if errors.Is(err, io.EOF) {
 			return nil
 		}
 		if err != nil {
-			return p.recoverJSON(d, first, int(decoder.InputOffset()))
+			return p.recoverJSON(d, first, int(decoder.InputOffset()), err)
 		}
 		start := int(decoder.InputOffset()) - len(value)
 		at.Line, counted = at.Line+bytes.Count(d.text[counted:start], []byte("\n")), start
-		if err := p.add(value, at, metav1.TypeMeta{}, 0); err != nil {
+		if err := p.add(value.Clone(), at, metav1.TypeMeta{}, 0); err != nil {
 			return err
 		}
 	}
@@ -108,19 +108,19 @@ func (p *parser) parseJSON(d document) error {
 
 // recoverJSON is called when the text at offset is not valid JSON. It tries to parse the text as YAML, and otherwise returns an
 // error with the line of the JSON syntax error.
-func (p *parser) recoverJSON(d document, first bool, offset int) error {
+func (p *parser) recoverJSON(d document, first bool, offset int, cause error) error {
 	rest := document{start: d.atOffset(offset), text: d.text[offset:]}
 	if first || bytes.HasPrefix(bytes.TrimSpace(rest.text), []byte("#")) {
 		if encoded, at, err := yamlToJSON(rest); err == nil {
 			return p.add(encoded, at, metav1.TypeMeta{}, 0)
 		}
 	}
-	// Parse again with json.Unmarshal to get the offset of the syntax error. Discard its error message, which quotes the input.
-	at := rest.atOffset(len(bytes.TrimRight(rest.text, " \t\n")))
-	if syntax := (*json.SyntaxError)(nil); errors.As(json.Unmarshal(rest.text, &struct{}{}), &syntax) {
-		at = rest.atOffset(max(int(syntax.Offset)-1, 0))
+	// Use only the offset of the syntax error, because its message quotes the input.
+	end := len(bytes.TrimRight(d.text, " \t\n"))
+	if syntax, found := errors.AsType[*jsontext.SyntacticError](cause); found {
+		end = min(end, int(syntax.ByteOffset))
 	}
-	return at.errorf("invalid JSON. Look for a missing comma, quote or bracket")
+	return d.atOffset(end).errorf("invalid JSON. Look for a missing comma, quote or bracket")
 }
 
 // header is the part of an object that identifies it.
@@ -157,7 +157,8 @@ func (p *parser) add(encoded []byte, at Position, itemType metav1.TypeMeta, dept
 	}
 	// Allow twice the size limit of the input files, because quotes and escapes make an object larger in JSON than in YAML.
 	if p.size += len(encoded); p.size > 2*input.MaxManifests {
-		return limitError{at.errorf("the input is larger than the limit of %d MiB after its YAML aliases are expanded and it is converted to JSON", 2*input.MaxManifests>>20)}
+		return limitError{at.errorf("the input is larger than the limit of %d MiB after its YAML aliases are expanded and it is converted to JSON",
+			2*input.MaxManifests>>20)}
 	}
 	p.objects = append(p.objects, Object{TypeMeta: h.TypeMeta, Namespace: h.Metadata.Namespace, Name: h.Metadata.Name, Source: at, encoded: encoded})
 	return nil
