@@ -11,8 +11,7 @@ import (
 // Stdin is the file name that stands for the standard input.
 const Stdin = "-"
 
-// These limits keep the plugin within 1 GB of address space. They are low because the Go runtime alone reserves about 750 MB.
-// Update the documentation if you change them.
+// These limits keep the plugin within 1 GB of memory. Update the documentation if you change them.
 const (
 	// MaxKeyFile limits the size of a file that contains a passphrase, private keys or public keys.
 	MaxKeyFile = 1 << 20

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"io"
 	"regexp"
-	"runtime"
 	"strconv"
 
 	yamlv2 "go.yaml.in/yaml/v2"
@@ -33,46 +32,41 @@ var (
 // yamlToJSON converts a YAML document to JSON, as kubectl does. It also returns the position at which the document's content
 // starts.
 func yamlToJSON(d document) ([]byte, Position, error) {
-	at, large, err := inspect(d)
+	at, err := inspect(d)
 	if err != nil {
 		return nil, at, err
 	}
-	if large {
-		// Each parse of a large document leaves up to 60 MB of garbage. Run the garbage collector before and after the
-		// conversion, to keep peak memory use low.
-		runtime.GC()
-		defer runtime.GC()
-	}
 	encoded, err := yaml.YAMLToJSON(d.text)
 	if err != nil {
-		return nil, at, at.errorf("the YAML document cannot be converted to JSON. Look for an unquoted {{ }}, a key that is not a string, a wrong tag, or too many aliases")
+		return nil, at, at.errorf("the YAML document cannot be converted to JSON. " +
+			"Look for an unquoted {{ }}, a key that is not a string, a wrong tag, or too many aliases")
 	}
 	return encoded, at, nil
 }
 
 // inspect checks a document's syntax tree for problems that the conversion to JSON does not report.
-func inspect(d document) (start Position, large bool, err error) {
+func inspect(d document) (start Position, err error) {
 	decoder, root := yamlv3.NewDecoder(bytes.NewReader(d.text)), &yamlv3.Node{}
 	if err := decoder.Decode(root); errors.Is(err, io.EOF) {
-		return d.start, false, nil
+		return d.start, nil
 	} else if err != nil {
-		return d.start, false, d.syntaxError()
+		return d.start, d.syntaxError()
 	}
 	// Reject text after the first top-level YAML value, because yaml.YAMLToJSON silently drops that text.
 	if err := decoder.Decode(&yamlv3.Node{}); !errors.Is(err, io.EOF) {
-		return d.start, false, d.syntaxError()
+		return d.start, d.syntaxError()
 	}
 	top := root.Content[0]
 	// Reject a repeated top-level key. If two objects have no "---" line between them, yaml.YAMLToJSON silently merges them.
 	if line := repeatedKey(top); line > 0 {
-		return d.start, false, d.at(line).errorf(`a top-level key is repeated. Separate objects with a line "---"`)
+		return d.start, d.at(line).errorf(`a top-level key is repeated. Separate objects with a line "---"`)
 	}
 	// Reject a document that is too large with its aliases expanded, because yaml.YAMLToJSON expands them without a size limit.
 	left := budget{bytes: MaxDocument, nodes: maxNodes}
 	if !left.spend(top) {
-		return d.start, false, d.tooLarge(", once converted to JSON with its aliases expanded,")
+		return d.start, d.tooLarge(", once converted to JSON with its aliases expanded,")
 	}
-	return d.at(top.Line), left.bytes < MaxDocument*3/4 || left.nodes < maxNodes*3/4, nil
+	return d.at(top.Line), nil
 }
 
 // syntaxError describes why the document cannot be parsed. It uses version 2 of the YAML library, which reports the line of the problem;
@@ -82,7 +76,7 @@ func (d document) syntaxError() error {
 	// struct, so that aliases are not expanded.
 	decoder := yamlv2.NewDecoder(io.MultiReader(bytes.NewReader([]byte("\n")), bytes.NewReader(d.text)))
 	err := decoder.Decode(&struct{}{})
-	if mismatch := (*yamlv2.TypeError)(nil); err == nil || errors.As(err, &mismatch) {
+	if _, mismatch := errors.AsType[*yamlv2.TypeError](err); err == nil || mismatch {
 		err = decoder.Decode(&struct{}{})
 	}
 	if err == nil {
