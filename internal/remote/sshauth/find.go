@@ -120,7 +120,7 @@ func (m *matcher) match(patterns string) []string {
 	}
 	patterns = strings.ToLower(patterns)
 	if strings.ContainsAny(patterns, "*?!") {
-		return slices.DeleteFunc(slices.Clone(m.names), func(name string) bool { return !Matches(strings.Split(patterns, ","), name) })
+		return slices.DeleteFunc(slices.Clone(m.names), func(name string) bool { return !matches(strings.Split(patterns, ","), name) })
 	}
 	return slices.DeleteFunc(strings.Split(patterns, ","), func(name string) bool {
 		_, found := slices.BinarySearch(m.names, name)
@@ -146,8 +146,8 @@ func (m *matcher) matchHash(hashed string) []string {
 	return nil
 }
 
-// Matches reports whether a name matches one of OpenSSH's patterns, and none that is negated.
-func Matches(patterns []string, name string) (matched bool) {
+// matches reports whether a name matches one of OpenSSH's patterns, and none that is negated.
+func matches(patterns []string, name string) (matched bool) {
 	for _, pattern := range patterns {
 		pattern, negated := strings.CutPrefix(pattern, "!")
 		// Only * and ? are special.

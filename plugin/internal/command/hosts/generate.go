@@ -11,6 +11,7 @@ import (
 	"regexp"
 	"strings"
 
+	"golang.org/x/sync/errgroup"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -72,7 +73,10 @@ func (o options) generate(ctx context.Context, arguments []string, stdin io.Read
 	return result, nil
 }
 
-func (o options) parseHosts(ctx context.Context, arguments []string) (hosts []host, _ error) {
+// parallelQueries limits the "ssh -G" processes that run at once.
+const parallelQueries = 16
+
+func (o options) parseHosts(ctx context.Context, arguments []string) ([]host, error) {
 	config := sshConfig{keepsDefaultUser: o.resolver != nil}
 	directory, err := os.MkdirTemp("", "hosts")
 	if err == nil {
@@ -82,9 +86,23 @@ func (o options) parseHosts(ctx context.Context, arguments []string) (hosts []ho
 	if err != nil && ctx.Err() == nil {
 		fmt.Fprintf(o.warnings, "Warning: the SSH configuration is ignored: %v.\n", err)
 	}
-	names, addresses := sets.New[string](), sets.New[string]()
+	hosts := make([]host, len(arguments))
+	errs := make([]error, len(arguments))
+	var queries errgroup.Group
+	queries.SetLimit(parallelQueries)
 	for i, argument := range arguments {
-		h, err := o.parseHost(ctx, &config, strings.TrimSpace(argument))
+		queries.Go(func() error {
+			hosts[i], errs[i] = o.parseHost(ctx, &config, strings.TrimSpace(argument))
+			return nil
+		})
+	}
+	_ = queries.Wait() // The errors are in errs, so that the first invalid argument is reported.
+	names, addresses := sets.New[string](), sets.New[string]()
+	for i, h := range hosts {
+		err := errs[i]
+		if err == nil {
+			err = checkSchema(ctx, h.object)
+		}
 		switch {
 		case ctx.Err() != nil:
 			return nil, ctx.Err()
@@ -97,7 +115,6 @@ func (o options) parseHosts(ctx context.Context, arguments []string) (hosts []ho
 		if !o.asksForAddress(h) {
 			addresses.Insert(h.object.Spec.Address)
 		}
-		hosts = append(hosts, h)
 	}
 	return hosts, nil
 }
@@ -145,7 +162,7 @@ func (o options) parseHost(ctx context.Context, config *sshConfig, argument stri
 		ObjectMeta: metav1.ObjectMeta{Namespace: o.namespace, Name: name},
 		Spec:       spec,
 	}
-	return h, checkSchema(ctx, h.object)
+	return h, nil
 }
 
 func checkSchema(ctx context.Context, host *infrav1.KThreesSSHHost) error {

@@ -1,6 +1,7 @@
 package hosts
 
 import (
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -75,4 +76,19 @@ func TestLoginFor_FindsTheAliasOfAHostFromABackup(t *testing.T) {
 		require.NoError(t, err)
 		assert.Equal(t, [2]string{tc.host, tc.hostName}, [2]string{login.Host, login.HostName}, tc)
 	}
+}
+
+func TestResolve_QueriesHostsInParallelAndKeepsTheirOrder(t *testing.T) {
+	r := newResolver(t)
+	t.Chdir(t.TempDir())
+	// Each block applies only if the query for the other host has started within ten seconds.
+	const block = "Match host %s exec \"sh meet %s %s\"\n  User %[2]s\n"
+	const meet = `touch "$1"; for _ in $(seq 100); do [ -e "$2" ] && exit; sleep 0.1; done; exit 1`
+	config := fmt.Sprintf(block, "192.0.2.1", "first", "second") + fmt.Sprintf(block, "192.0.2.2", "second", "first")
+	require.NoError(t, os.WriteFile("meet", []byte(meet), 0o600))
+	require.NoError(t, os.WriteFile(filepath.Join(r.Home, ".ssh", "config"), []byte(config), 0o600))
+
+	resolved, err := r.Resolve(t.Context(), []string{"192.0.2.1", "192.0.2.2"})
+	require.NoError(t, err)
+	assert.Equal(t, []string{"first", "second"}, []string{resolved[0].Spec.User, resolved[1].Spec.User})
 }

@@ -9,11 +9,8 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
-	"slices"
 	"strings"
 
-	"github.com/capk3s/capk3s/internal/remote/sshauth"
 	"github.com/capk3s/capk3s/plugin/internal/openssh"
 	"github.com/capk3s/capk3s/plugin/internal/output"
 )
@@ -55,23 +52,10 @@ type sshConfig struct {
 
 	// markedFile is like file, and makes markedUser the default. It is empty unless keepsDefaultUser is true.
 	markedFile string
-
-	// blocks holds the patterns of each Host line. If conditional is true, other lines also select hosts.
-	blocks      [][]string
-	conditional bool
-
-	// shared holds the logins that apply to all hosts with the same blocks. One process for each host takes too long for a large pool.
-	shared map[string]login
 }
 
 // markedUser reveals that a configuration names no user.
 const markedUser = "no.configured.user"
-
-var (
-	readFile        = regexp.MustCompile(`Reading configuration data (.+?)\r?\n`)
-	hostLine        = regexp.MustCompile(`(?im)^\s*host[\s=]+(.*)`)
-	conditionalLine = regexp.MustCompile(`(?im)^\s*(match[\s=].*(host|exec)|canonicalizehostname)`)
-)
 
 // load prepares the configuration in a temporary directory. After an error, or without ssh, [sshConfig.resolve] returns the defaults.
 func (c *sshConfig) load(ctx context.Context, home, directory string) error {
@@ -90,47 +74,23 @@ func (c *sshConfig) load(ctx context.Context, home, directory string) error {
 	if err := os.WriteFile(file, []byte(content), 0o600); err != nil {
 		return err
 	}
-	log, err := exec.CommandContext(ctx, "ssh", "-F", file, "-GTv", "host.invalid").CombinedOutput()
-	if err != nil {
+	if err := exec.CommandContext(ctx, "ssh", "-F", file, "-GT", "host.invalid").Run(); err != nil {
 		return fmt.Errorf("ssh -G failed: %w. Check ~/.ssh/config", err)
 	}
-	for _, match := range readFile.FindAllSubmatch(log, -1) {
-		text, err := os.ReadFile(string(match[1]))
-		c.conditional = c.conditional || err != nil || conditionalLine.Match(text)
-		for _, line := range hostLine.FindAllSubmatch(text, -1) {
-			c.blocks = append(c.blocks, strings.Fields(strings.ToLower(strings.ReplaceAll(string(line[1]), `"`, ""))))
-		}
-	}
-	c.file, c.shared = file, map[string]login{}
+	c.file = file
 	return nil
 }
 
+// resolve returns the login to a destination. It is safe for concurrent use.
 func (c *sshConfig) resolve(ctx context.Context, d destination) (login, error) {
 	if c.file == "" {
 		return login{user: cmp.Or(d.user, "root"), hostName: d.host, port: cmp.Or(d.port, "22"), hasDefaultUser: d.user == ""}, nil
-	}
-	name := strings.ToLower(d.host)
-	key := d.user + "@" + d.port
-	for i, patterns := range c.blocks {
-		if sshauth.Matches(patterns, name) {
-			key += fmt.Sprint(" ", i)
-		}
-	}
-	// ssh compares patterns with their case.
-	shareable := !c.conditional && name == d.host
-	if l, found := c.shared[key]; found && shareable {
-		l.hostName = name
-		return l, nil
 	}
 	l, err := queryLogin(ctx, c.file, d)
 	if err == nil && c.markedFile != "" && d.user == "" {
 		var marked login
 		marked, err = queryLogin(ctx, c.markedFile, d)
 		l.hasDefaultUser = marked.user == markedUser
-	}
-	dependsOnName := l.hostName != name || l.keyAlias != "" || strings.Contains(strings.Join(slices.Concat(l.knownHostsFiles, l.keyFiles), " "), name)
-	if err == nil && shareable && !dependsOnName {
-		c.shared[key] = l
 	}
 	return l, err
 }
