@@ -51,12 +51,7 @@ func (r *Reconciler) readToken(ctx context.Context, s *scope, node *nodeconfig.N
 		return r.readForeignToken(ctx, s, node)
 	}
 	if !joinsecret.IsRequestedBy(s.config) {
-		serverCA, _ := node.Certs.Pair(certs.ServerCA)
-		lookup, reader := token.Lookup, r.inputs(s)
-		if node.Role == bootdata.RestoredServer {
-			lookup, reader = token.LookupForRestore, r.APIReader
-		}
-		node.Token, err = lookup(ctx, reader, client.ObjectKeyFromObject(s.cluster), serverCA)
+		node.Token, err = r.readClusterToken(ctx, s, node)
 		return err
 	}
 	own, err := r.readMachineToken(ctx, s, node.Certs)
@@ -70,6 +65,16 @@ func (r *Reconciler) readToken(ctx context.Context, s *scope, node *nodeconfig.N
 	node.Token = &token.Token{Agent: own.Secret}
 	s.joinToken, err = k3s.FullBootstrapToken(node.Certs.ServerCABundle(), own.Value())
 	return err
+}
+
+// readClusterToken returns the token that the control plane has stored and verified. It never creates or changes the Secret.
+func (r *Reconciler) readClusterToken(ctx context.Context, s *scope, node *nodeconfig.Node) (*token.Token, error) {
+	cluster := client.ObjectKeyFromObject(s.cluster)
+	serverCA, _ := node.Certs.Pair(certs.ServerCA)
+	if node.Role == bootdata.RestoredServer {
+		return token.LookupForRestore(ctx, r.APIReader, cluster, serverCA)
+	}
+	return token.Lookup(ctx, r.inputs(s), cluster, serverCA)
 }
 
 // readMachineToken returns the token in the Machine's join Secret. It does not depend on the cluster's token, which is

@@ -12,6 +12,40 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
+// createOrRestore creates the token Secret. It generates a token only if the cluster was never initialized, and otherwise restores
+// the lost token.
+func (r *reconciler) createOrRestore(ctx context.Context) (*corev1.Secret, error) {
+	if r.Initialized {
+		return r.restore(ctx, nil)
+	}
+	if err := r.Keeper.MayGenerate(ctx); err != nil {
+		return nil, err
+	}
+	return r.store(ctx, nil, generate(), CreatedEvent, "Created the join token in Secret %s")
+}
+
+// store writes a token to the token Secret and records an event. It creates the Secret if old is nil.
+func (r *reconciler) store(ctx context.Context, old *corev1.Secret, token Token, event, note string) (secret *corev1.Secret, err error) {
+	signature := token.Signature(r.ServerCA)
+	if r.Rotating {
+		signature = ""
+	}
+	r.annotate(signature)
+	if event == CreatedEvent {
+		r.Annotations[controlplanev1.TokenGeneratedForAnnotation] = origin(r.Keeper, []byte(token.Server))
+	}
+	stored := old != nil
+	if stored {
+		secret, err = r.Keeper.Replace(ctx, old, token.data(serverKey))
+	} else {
+		secret, stored, err = r.Keeper.Create(ctx, r.name(), token.data(serverKey))
+	}
+	if stored && err == nil {
+		r.Recorder.Eventf(r.EffectiveOwner().Object, secret, corev1.EventTypeNormal, event, "Provide", note, secret.Name)
+	}
+	return secret, err
+}
+
 // restore writes a lost join token back to the token Secret. It first tries the copies in the management cluster, and uses a copy
 // that the servers accept. Otherwise it reads the token from a running server, which is not possible with an external datastore.
 //
@@ -48,7 +82,8 @@ func (r *reconciler) restore(ctx context.Context, rejected *corev1.Secret) (*cor
 	if unreachable {
 		return nil, refusal.New(controlplanev1.TokenUnverifiedReason,
 			"Secret %s is missing. A copy of the join token exists, but no server is reachable to verify it. "+
-				"The Secret will be recreated from that copy when a server accepts it, or when a snapshot restore starts. %s", r.name(), r.manualRecovery()).RetryIn(retryInterval)
+				"The Secret will be recreated from that copy when a server accepts it, or when a snapshot restore starts. %s",
+			r.name(), r.manualRecovery()).RetryIn(retryInterval)
 	}
 	return nil, refusal.New(controlplanev1.TokenLostReason,
 		"Secret %s is missing, and the join token could not be recovered from Secret %s, bootstrap data or a server. "+

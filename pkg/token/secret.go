@@ -84,7 +84,9 @@ func signedIndex(interpretations []interpretation, secret *corev1.Secret, server
 
 // recordedIndex chooses among the token pairs that parseSecret returned. It returns the index of the pair that the cluster is
 // known to use, or -1 if that is unknown.
-func recordedIndex(ctx context.Context, interpretations []interpretation, secret *corev1.Secret, serverCA certs.KeyPair, cluster client.ObjectKey, reader client.Reader) (int, error) {
+func recordedIndex(ctx context.Context, interpretations []interpretation, secret *corev1.Secret, serverCA certs.KeyPair,
+	cluster client.ObjectKey, reader client.Reader,
+) (int, error) {
 	if len(interpretations) == 1 {
 		return 0, nil
 	}

@@ -1,8 +1,10 @@
 // Package token manages the join token of a K3s cluster, which is stored in the Secret <cluster>-token.
 //
 // K3s encrypts its CA keys with the server token, so the token is generated once, restored if lost, and replaced only in a
-// rotation that the user requested. The control plane controller calls [Reconcile], and rotates through a [Secret]. All other code
-// uses [Lookup].
+// rotation that the user requested.
+//
+// The KThreesControlPlane controller calls [Reconcile] to look up or create the Secret, and to take controlling ownership of it from
+// a KThreesConfig. It rotates the token through a [Secret]. The bootstrap controller only reads the token, with [Lookup].
 package token
 
 import (
