@@ -77,6 +77,8 @@ func TestRead_NamesTheLineAndQuotesNothing(t *testing.T) {
 		"no kind":            {first + "# comment\npassword: x" + secret, "line 7: not a Kubernetes object: apiVersion or kind is missing"},
 		"JSON":               {first + "{\n\"a\": 1\n\"" + secret + "\": 2}", "line 8: invalid JSON"},
 		"second JSON value":  {asJSON("a") + "\n{\n" + secret + "}", "line 3: invalid JSON"},
+		"JSON with comment":  {"// " + secret + "\n{\n\"a\": 1}", "Remove the // comment"},
+		"truncated JSON":     {"{\n\"a\": \"" + secret + "\",\n\n", "line 2: invalid JSON"},
 		"Latin-1":            {second + "# \xf6" + secret, "line 10: the file is not UTF-8"},
 		"gzip":               {"\x1f\x8b\x08" + secret, "line 1: the file is not UTF-8"},
 		"alias bomb":         {second + bomb, "line 5: the document, once converted to JSON with its aliases expanded, exceeds"},

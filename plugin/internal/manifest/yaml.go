@@ -96,8 +96,12 @@ func (d document) syntaxError() error {
 	return d.at(line).errorf("invalid YAML: %s%s", match[2], d.hint(line))
 }
 
-// hint returns advice if the given line or the one before it has a tab, a code fence or a non-breaking space. Otherwise it returns "".
+// hint returns advice if the given line or the one before it has a tab, a code fence or a non-breaking space, or if the document
+// starts with a // comment. Otherwise it returns "".
 func (d document) hint(line int) string {
+	if bytes.HasPrefix(bytes.TrimSpace(d.text), []byte("//")) {
+		return ". Remove the // comment, which neither JSON nor YAML allows"
+	}
 	number := 0
 	for text := range bytes.Lines(d.text) {
 		switch number++; {
