@@ -16,12 +16,16 @@ import (
 
 // waiters wait for a KThreesControlPlane where the framework would for a KubeadmControlPlane.
 var waiters = clusterctl.ControlPlaneWaiters{
-	WaitForControlPlaneInitialized: func(ctx context.Context, input clusterctl.ApplyCustomClusterTemplateAndWaitInput, _ *clusterctl.ApplyCustomClusterTemplateAndWaitResult) {
+	WaitForControlPlaneInitialized: func(
+		ctx context.Context, input clusterctl.ApplyCustomClusterTemplateAndWaitInput, _ *clusterctl.ApplyCustomClusterTemplateAndWaitResult,
+	) {
 		gomega.Eventually(func(g gomega.Gomega) {
 			g.Expect(ptr.Deref(getCluster(ctx, g, input).Status.Initialization.ControlPlaneInitialized, false)).To(gomega.BeTrue())
 		}, input.WaitForControlPlaneIntervals...).Should(gomega.Succeed(), "the control plane isn't initialized")
 	},
-	WaitForControlPlaneMachinesReady: func(ctx context.Context, input clusterctl.ApplyCustomClusterTemplateAndWaitInput, _ *clusterctl.ApplyCustomClusterTemplateAndWaitResult) {
+	WaitForControlPlaneMachinesReady: func(
+		ctx context.Context, input clusterctl.ApplyCustomClusterTemplateAndWaitInput, _ *clusterctl.ApplyCustomClusterTemplateAndWaitResult,
+	) {
 		gomega.Eventually(func(g gomega.Gomega) {
 			controlPlane := &controlplanev1.KThreesControlPlane{}
 			key := client.ObjectKey{Namespace: input.Namespace, Name: getCluster(ctx, g, input).Spec.ControlPlaneRef.Name}

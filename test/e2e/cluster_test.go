@@ -409,7 +409,8 @@ func (c *cluster) dump() {
 		(&hostedCluster{cluster: c}).dump()
 		return
 	}
-	out, err := c.at.Kubectl(context.Background(), "get", "-n", c.namespace, "cluster,kthreescontrolplane,machine,kthreesconfig,events,"+c.infrastructureKinds(), "-o", "wide")
+	kinds := "cluster,kthreescontrolplane,machine,kthreesconfig,events," + c.infrastructureKinds()
+	out, err := c.at.Kubectl(context.Background(), "get", "-n", c.namespace, kinds, "-o", "wide")
 	c.t.Logf("%s\n%v", out, err)
 	for _, m := range c.machines() {
 		// A real kubelet's log shows why a Pod does not start.

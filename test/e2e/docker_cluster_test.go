@@ -54,12 +54,14 @@ func (c *dockerCluster) applyTemplate(flavor string, want clusterSpec, edits ...
 	for _, e := range edits {
 		kustomization += fmt.Sprintf("- {target: {kind: %s}, patch: %q}\n", e.kind, "{kind: Any, metadata: {name: any}, spec: "+e.spec+"}")
 	}
-	c.user.Run(c.t.(*testing.T), fmt.Sprintf(`curl -fsSLo template.yaml %s/cluster-template-%s.yaml
+	const script = `curl -fsSLo template.yaml %s/cluster-template-%s.yaml
 MANAGEMENT_NODE_IP=%s %s clusterctl generate cluster %s --target-namespace %s --from template.yaml \
   --kubernetes-version %s --control-plane-machine-count %d --worker-machine-count %d >cluster.yaml
 cat >kustomization.yaml <<'END'
 %sEND
-kubectl apply -k .`, quickstart.Downloads, flavor, c.managementNode(), c.variables, c.name, c.namespace, want.Version, want.Servers, want.Workers, kustomization))
+kubectl apply -k .`
+	c.user.Run(c.t.(*testing.T), fmt.Sprintf(script, quickstart.Downloads, flavor, c.managementNode(), c.variables, c.name, c.namespace,
+		want.Version, want.Servers, want.Workers, kustomization))
 }
 
 // managementNode returns the address at which workers reach the node ports of the management cluster.
@@ -108,7 +110,8 @@ func (c *dockerCluster) runOn(container, commands string) string {
 // returns their output.
 func (c *dockerCluster) runAsUser(commands string, replacements ...string) string {
 	c.t.Helper()
-	return c.user.Run(c.t.(*testing.T), "cp $KUBECONFIG namespaced; export KUBECONFIG=$PWD/namespaced; kubectl config set-context --current --namespace="+c.namespace+"\n"+
+	return c.user.Run(c.t.(*testing.T), "cp $KUBECONFIG namespaced; export KUBECONFIG=$PWD/namespaced; "+
+		"kubectl config set-context --current --namespace="+c.namespace+"\n"+
 		strings.NewReplacer(append(replacements, "my-cluster", c.name)...).Replace(commands))
 }
 

@@ -55,7 +55,8 @@ func TestHosted_ThreeServersAllReachTheWorkers(t *testing.T) {
 	h.awaitCondition(clusterv1.PausedCondition, clusterv1.PausedReason)
 	h.kubectl("set", "env", "statefulset/"+h.name, "ADDRESSES="+strings.Repeat(h.controlPlane().Spec.ControlPlaneEndpoint.Host+" ", 3))
 	h.eventually("the StatefulSet controller", func(context.Context) error {
-		if generations := strings.Fields(h.kubectl("get", "statefulset", h.name, "--output=jsonpath={.metadata.generation} {.status.observedGeneration}")); generations[0] != generations[1] {
+		generations := strings.Fields(h.kubectl("get", "statefulset", h.name, "--output=jsonpath={.metadata.generation} {.status.observedGeneration}"))
+		if generations[0] != generations[1] {
 			return fmt.Errorf("generations %v", generations)
 		}
 		return nil
@@ -69,7 +70,8 @@ func TestHosted_ThreeServersAllReachTheWorkers(t *testing.T) {
 	})
 	h.awaitAdvertised(1)
 	h.eventually("a single tunnel", func(ctx context.Context) error {
-		if reaching := slices.DeleteFunc(h.serverPods(), func(pod corev1.Pod) bool { return h.callThrough(ctx, pod.Status.PodIP, calls[0]) != nil }); len(reaching) != 1 {
+		reaching := slices.DeleteFunc(h.serverPods(), func(pod corev1.Pod) bool { return h.callThrough(ctx, pod.Status.PodIP, calls[0]) != nil })
+		if len(reaching) != 1 {
 			return fmt.Errorf("%d servers reach the worker", len(reaching))
 		}
 		return nil
@@ -81,7 +83,8 @@ func TestHosted_ThreeServersAllReachTheWorkers(t *testing.T) {
 	h.rollout("resume", h.name)
 	h.awaitSettled(1, 1)
 	h.eventually("two Services", func(context.Context) error {
-		if services := strings.Fields(h.kubectl("get", "services", "--output=name")); !slices.Equal(services, []string{"service/" + h.name, "service/" + h.name + "-0"}) {
+		services := strings.Fields(h.kubectl("get", "services", "--output=name"))
+		if !slices.Equal(services, []string{"service/" + h.name, "service/" + h.name + "-0"}) {
 			return fmt.Errorf("Services: %v", services)
 		}
 		return nil

@@ -49,7 +49,8 @@ func (c *cluster) containerOf(m *clusterv1.Machine) string {
 		return "host-" + n[:1]
 	}
 	machine := &infrav1.KThreesSSHMachine{}
-	require.NoError(c.t, client.IgnoreNotFound(c.at.Client.Get(context.Background(), client.ObjectKey{Namespace: m.Namespace, Name: m.Spec.InfrastructureRef.Name}, machine)))
+	key := client.ObjectKey{Namespace: m.Namespace, Name: m.Spec.InfrastructureRef.Name}
+	require.NoError(c.t, client.IgnoreNotFound(c.at.Client.Get(context.Background(), key, machine)))
 	return strings.Replace(machine.Spec.Host, "pi", "host-", 1)
 }
 

@@ -46,7 +46,9 @@ func TestNodeTasks_RunThroughAPodAndSurviveAPowerCut(t *testing.T) {
 		t.Helper()
 		start := time.Now()
 		c.await("task "+task.ID, 100*time.Millisecond, func(ctx context.Context) (err error) {
-			if status, err = runner.Run(ctx, host, task); err == nil && (status.State == nodetask.Pending || status.State == nodetask.Running && want != nodetask.Running) {
+			status, err = runner.Run(ctx, host, task)
+			stillRunning := status.State == nodetask.Running && want != nodetask.Running
+			if err == nil && (status.State == nodetask.Pending || stillRunning) {
 				return fmt.Errorf("its status is %v", status)
 			}
 			return err

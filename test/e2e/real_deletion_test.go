@@ -41,7 +41,8 @@ func (s *dockerSuite) testDeletion(t *testing.T) {
 		c.remove()
 		c.workload = nil
 		require.Empty(c.t, c.containers())
-		c.runAsUser("while kubectl get secrets --output=name --selector=" + controlplanev1.ManagedLabel + ",!" + controlplanev1.RecoveryLabel + " | grep -q .; do sleep 1; done")
+		selector := controlplanev1.ManagedLabel + ",!" + controlplanev1.RecoveryLabel
+		c.runAsUser("while kubectl get secrets --output=name --selector=" + selector + " | grep -q .; do sleep 1; done")
 
 		steps := readSection(c.t, "deletion.md", "Restore a deleted cluster").sh
 		found := strings.Fields(c.runAsUser("{ " + strings.TrimSpace(steps[0]) + " --output=name; } | sed s,secret/,,"))

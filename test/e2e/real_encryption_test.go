@@ -192,7 +192,8 @@ func (s *dockerSuite) testEncryption(t *testing.T) {
 		}
 	})
 	c.scenario(t, "an update in place", func() {
-		rollOut(`kubectl patch kthreescontrolplane lab-control-plane --namespace ` + c.namespace + ` --type=merge --patch='{"spec":{"kthreesConfigSpec":{"serverConfig":{"etcdExposeMetrics":true}}}}'`)
+		const exposeMetrics = `{"spec":{"kthreesConfigSpec":{"serverConfig":{"etcdExposeMetrics":true}}}}`
+		rollOut(`kubectl patch kthreescontrolplane lab-control-plane --namespace ` + c.namespace + ` --type=merge --patch='` + exposeMetrics + `'`)
 	})
 	c.scenario(t, "token rotation", func() {
 		assert.Contains(c.t, c.run("clusterctl k3s token rotate lab --yes"), "clusterctl k3s up lab")

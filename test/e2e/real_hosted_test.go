@@ -76,7 +76,8 @@ func (s *dockerSuite) testHosted(t *testing.T) {
 		require.NoError(c.t, h.hosting.Publish(s.current))
 		doc := readSection(c.t, "hosted.md", "Copy the SQLite database")
 		follow := func(step string) {
-			c.runAsUser(saveAs("data.yaml", doc.yaml[0])+doc.sh[0]+step+doc.sh[3], "my-cluster", h.ownerName(), strings.ReplaceAll(quickstart.SecondK3s, "+", "-"), strings.ReplaceAll(s.current, "+", "-"))
+			script := saveAs("data.yaml", doc.yaml[0]) + doc.sh[0] + step + doc.sh[3]
+			c.runAsUser(script, "my-cluster", h.ownerName(), strings.ReplaceAll(quickstart.SecondK3s, "+", "-"), strings.ReplaceAll(s.current, "+", "-"))
 			h.awaitSettled(1, 2)
 		}
 		c.mark("saved")

@@ -55,7 +55,8 @@ func (c *siteCluster) requireRestartWithVirtualIPFirst() {
 	c.runOn(name, "ip address flush to 192.0.2.10/32; pkill -KILL "+virtualIPProcesses)
 
 	assert.Contains(c.t, c.runOn(name, "grep ^listen-peer-urls: /var/lib/rancher/k3s/server/db/etcd/config"), "https://"+address+":2380")
-	assert.NotContains(c.t, c.runOn(name, "journalctl _SYSTEMD_INVOCATION_ID=$(systemctl show --value --property=InvocationID k3s)"), "not a member of the etcd cluster")
+	journal := c.runOn(name, "journalctl _SYSTEMD_INVOCATION_ID=$(systemctl show --value --property=InvocationID k3s)")
+	assert.NotContains(c.t, journal, "not a member of the etcd cluster")
 	assert.NotContains(c.t, c.runOn(name, "k3s kubectl get nodes --output=jsonpath={..addresses}"), "192.0.2.10")
 	c.reconnect()
 }

@@ -80,7 +80,8 @@ func (c *siteCluster) requireRenewalOfFollower() {
 	// The periodic check would reach this member only within 15 minutes.
 	c.patch(c.controlPlane(), `{"metadata":{"annotations":{"example.com/reconcile":"now"}}}`)
 	c.eventually("the new date in the Machine's status, and the expiry of the previous certificates", func(context.Context) error {
-		if got := getNamed(c.cluster, server.Name, &clusterv1.Machine{}).Status.CertificatesExpiryDate; got.Sub(renewed).Abs() > time.Minute || time.Now().Before(expiry) {
+		got := getNamed(c.cluster, server.Name, &clusterv1.Machine{}).Status.CertificatesExpiryDate
+		if got.Sub(renewed).Abs() > time.Minute || time.Now().Before(expiry) {
 			return fmt.Errorf("the status has %s, and the previous certificates expire at %s", got, expiry)
 		}
 		return nil

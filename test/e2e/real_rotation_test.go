@@ -145,7 +145,8 @@ func (c *dockerCluster) requireCARotation(want clusterSpec) {
 		c.awaitSpec(want)
 	})
 
-	asPod, err := kubernetes.NewForConfig(&rest.Config{Host: c.workload.Config.Host, BearerToken: token, TLSClientConfig: rest.TLSClientConfig{CAData: []byte(ca)}})
+	podConfig := &rest.Config{Host: c.workload.Config.Host, BearerToken: token, TLSClientConfig: rest.TLSClientConfig{CAData: []byte(ca)}}
+	asPod, err := kubernetes.NewForConfig(podConfig)
 	require.NoError(c.t, err)
 	review, err := asPod.AuthenticationV1().SelfSubjectReviews().Create(c.t.Context(), &authenticationv1.SelfSubjectReview{}, metav1.CreateOptions{})
 	require.NoError(c.t, err)

@@ -114,7 +114,8 @@ kubectl wait --for=condition=WaitingForConsent machine ` + worker + ` --timeout=
 			c.trustHost("192.0.2.19")
 			c.runAsUser(readSection(c.t, "ssh.md", "Add the hosts").sh[0], "192.0.2.13", "192.0.2.19 --known-hosts=known_hosts")
 		})
-		assert.Contains(c.t, getNamed(c.cluster, machineOf("pi3"), &clusterv1.Machine{}).Status.Addresses, clusterv1.MachineAddress{Type: clusterv1.MachineInternalIP, Address: "192.0.2.19"})
+		wantAddress := clusterv1.MachineAddress{Type: clusterv1.MachineInternalIP, Address: "192.0.2.19"}
+		assert.Contains(c.t, getNamed(c.cluster, machineOf("pi3"), &clusterv1.Machine{}).Status.Addresses, wantAddress)
 	})
 	c.scenario(t, "a MachineHealthCheck erases a server and a worker with volumes after consent", func() {
 		check := strings.NewReplacer("300", "30", `cluster.x-k8s.io/control-plane: ""`, "cluster.x-k8s.io/cluster-name: my-cluster").

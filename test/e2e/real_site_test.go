@@ -71,7 +71,8 @@ func (c *siteCluster) addHosts(pool string, hosts ...int) {
 	for _, n := range hosts {
 		arguments += fmt.Sprintf(" pi%d=admin@192.0.2.1%[1]d", n)
 	}
-	c.runAsUser(readSection(c.t, "ssh.md", "Add the hosts").sh[0], "pi1=admin@192.0.2.11 pi2=admin@192.0.2.12 pi3=admin@192.0.2.13", arguments, "-servers", "-"+pool)
+	commands := readSection(c.t, "ssh.md", "Add the hosts").sh[0]
+	c.runAsUser(commands, "pi1=admin@192.0.2.11 pi2=admin@192.0.2.12 pi3=admin@192.0.2.13", arguments, "-servers", "-"+pool)
 }
 
 // createFrom creates the cluster as a page describes, with the strategy RollingUpdate. patch is merged into the control plane, as the
@@ -93,7 +94,8 @@ func (c *siteCluster) createBy(doc section, patches string, replacements ...stri
 	c.t.Helper()
 	patches += kustomizePatch("KThreesControlPlane", "spec: {kthreesConfigSpec: {agentConfig: "+allowCgroupV1+"}}") +
 		kustomizePatch("KThreesConfigTemplate", "spec: {template: {spec: {agentConfig: "+allowCgroupV1+"}}}")
-	c.runAsUser("export KUBE_VIP_IMAGE="+environment.VirtualIPImage+"\n"+doc.sh[0]+saveAs("kustomization.yaml", "resources: [my-cluster.yaml]\npatches:\n"+patches)+
+	kustomization := saveAs("kustomization.yaml", "resources: [my-cluster.yaml]\npatches:\n"+patches)
+	c.runAsUser("export KUBE_VIP_IMAGE="+environment.VirtualIPImage+"\n"+doc.sh[0]+kustomization+
 		"kubectl kustomize -o my-cluster.yaml\n"+doc.sh[1], append(replacements, quickstart.FirstK3s, c.version, quickstart.SecondK3s, c.version)...)
 }
 
@@ -114,7 +116,8 @@ func (c *siteCluster) awaitAvailable() {
 // inventory lists the files, the additional addresses and the containers of a host. It omits sockets, and the files of systemd and logins.
 func (c *siteCluster) inventory(host string) string {
 	c.t.Helper()
-	return c.runOn(host, `find /etc /usr/local /var /run /root /tmp ! -type d ! -type s | grep -Ev '^/(run|var/lib)/(systemd|sudo)/|^/run/motd|/log/journal/' | sort
+	const volatile = `^/(run|var/lib)/(systemd|sudo)/|^/run/motd|/log/journal/`
+	return c.runOn(host, `find /etc /usr/local /var /run /root /tmp ! -type d ! -type s | grep -Ev '`+volatile+`' | sort
 ip -o -4 address | grep -v 'eth0.*/24 '; pgrep -l 'k3s|containerd' || true`)
 }
 

@@ -95,7 +95,8 @@ func (s *dockerSuite) testOneHostSite(t *testing.T) {
 		patch := fmt.Sprintf(`[{"op": %q, "path": "/spec/patches/%d", "value": {"name": "audit", "definitions": [{"selector": %s, "jsonPatches": [
 			{"op": "add", "path": "%s/files/-", "value": %s}, {"op": "add", "path": "%[4]s/serverConfig/kubeAPIServerArg", "value": %[6]s},
 			{"op": "add", "path": "%[4]s/agentConfig", "value": `+allowCgroupV1+`}]}]}}]`,
-			operation, patches, toJSON(t, class.Spec.Patches[patches-1].Definitions[0].Selector), spec, toJSON(t, auditPolicy(resource)), toJSON(t, append(flags, auditFlags...)))
+			operation, patches, toJSON(t, class.Spec.Patches[patches-1].Definitions[0].Selector), spec,
+			toJSON(t, auditPolicy(resource)), toJSON(t, append(flags, auditFlags...)))
 		c.runAsUser("kubectl patch clusterclass k3s-existing-hosts --type=json --patch='" + patch + "'")
 	}
 	changeClass := func(resource string) {
@@ -109,7 +110,8 @@ func (s *dockerSuite) testOneHostSite(t *testing.T) {
 		})
 	}
 	setAudit("add", "limitranges")
-	c.runAsUser(saveAs("site.yaml", doc.yaml[0]+"    - {name: kubeVipImage, value: "+environment.VirtualIPImage+"}\n")+"kubectl apply -f site.yaml", quickstart.FirstK3s, s.previous)
+	siteManifest := doc.yaml[0] + "    - {name: kubeVipImage, value: " + environment.VirtualIPImage + "}\n"
+	c.runAsUser(saveAs("site.yaml", siteManifest)+"kubectl apply -f site.yaml", quickstart.FirstK3s, s.previous)
 	c.awaitAvailable()
 	c.controlPlaneName = get(c.cluster, &clusterv1.Cluster{}).Spec.ControlPlaneRef.Name
 	c.awaitSpec(want)
@@ -153,7 +155,8 @@ func (s *dockerSuite) testThreeHostSite(t *testing.T) {
 	c.addHosts("servers", 1, 2, 3)
 	c.addHosts("workers", 4)
 	withAudit := fmt.Sprintf("- {target: {kind: KThreesControlPlane}, patch: %q}\n", `[{"op": "add", "path": "/spec/kthreesConfigSpec/files/-", "value": `+
-		toJSON(t, auditPolicy("limitranges"))+`}, {"op": "add", "path": "/spec/kthreesConfigSpec/serverConfig/kubeAPIServerArg", "value": `+toJSON(t, auditFlags)+`}]`)
+		toJSON(t, auditPolicy("limitranges"))+`}, `+
+		`{"op": "add", "path": "/spec/kthreesConfigSpec/serverConfig/kubeAPIServerArg", "value": `+toJSON(t, auditFlags)+`}]`)
 	c.createWith("ssh.md", withAudit, "count 3", "count 3 --worker-machine-count 1")
 	c.awaitAvailable()
 	c.awaitSpec(want)

@@ -57,7 +57,8 @@ func (c *siteCluster) volumeData(host string) string {
 func (c *siteCluster) writers() map[string]string {
 	c.t.Helper()
 	state := map[string]string{}
-	for line := range strings.Lines(c.inWorkload(`get pods --output='jsonpath={range .items[*]}{.metadata.name} {.status.containerStatuses[0].containerID}{"\n"}{end}'`)) {
+	const listContainers = `get pods --output='jsonpath={range .items[*]}{.metadata.name} {.status.containerStatuses[0].containerID}{"\n"}{end}'`
+	for line := range strings.Lines(c.inWorkload(listContainers)) {
 		host, container, _ := strings.Cut(strings.TrimSpace(line), " ")
 		state[host] = container + " " + c.volumeData(host)
 	}

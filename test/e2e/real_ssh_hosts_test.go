@@ -37,7 +37,8 @@ func (c *siteCluster) testInputLog(scale func(int)) {
 	c.runOn("host-2", "echo 'Defaults log_input, log_output, !compress_io' >/etc/sudoers.d/audit")
 	scale(1)
 	scale(0)
-	assert.Empty(c.t, c.runOn("host-2", "grep -rq k3s-report /var/log/sudo-io; find /var/log/sudo-io -name '*in' -size +0; rm -r /etc/sudoers.d/audit /var/log/sudo-io"))
+	assert.Empty(c.t, c.runOn("host-2", "grep -rq k3s-report /var/log/sudo-io; find /var/log/sudo-io -name '*in' -size +0; "+
+		"rm -r /etc/sudoers.d/audit /var/log/sudo-io"))
 }
 
 func (c *siteCluster) testPortInUse(scale func(int)) {

@@ -123,7 +123,8 @@ echo "HostCertificate $PWD/ssh_host_ed25519_key-cert.pub" >>sshd_config; systemc
 // testFailingCommand adds a worker on host-2, whose command prints a secret and fails.
 func (c *siteCluster) testFailingCommand() {
 	const step = "preK3sCommands/000 ended with status 7"
-	c.patch(getNamed(c.cluster, c.workersName, &bootstrapv1.KThreesConfigTemplate{}), `{"spec":{"template":{"spec":{"preK3sCommands":["echo hunter2; (exit 7)"]}}}}`)
+	const failingCommand = `{"spec":{"template":{"spec":{"preK3sCommands":["echo hunter2; (exit 7)"]}}}}`
+	c.patch(getNamed(c.cluster, c.workersName, &bootstrapv1.KThreesConfigTemplate{}), failingCommand)
 	c.scale(1, 1)
 	c.eventually("the failed step in a condition", func(ctx context.Context) error {
 		machines, err := c.at.Kubectl(ctx, "get", "kthreessshmachines", "--namespace="+c.namespace, "--output=jsonpath={..message}")

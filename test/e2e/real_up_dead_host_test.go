@@ -56,7 +56,8 @@ func (s *dockerSuite) testUpWithDeadHost(t *testing.T) {
 		}
 	})
 	c.attempt(t, "the policy keeps the namespaces", func() {
-		for _, namespace := range []string{"capi-system", "capi-k3s-bootstrap-system", "capi-k3s-control-plane-system", "capi-k3s-infrastructure-system", "cert-manager"} {
+		namespaces := []string{"capi-system", "capi-k3s-bootstrap-system", "capi-k3s-control-plane-system", "capi-k3s-infrastructure-system", "cert-manager"}
+		for _, namespace := range namespaces {
 			assert.Contains(c.t, c.run("! kubectl delete namespace --dry-run=server "+namespace), "manages itself")
 		}
 	})
@@ -190,7 +191,8 @@ func (c *runbookCluster) logTime(start time.Time, format string, args ...any) {
 func (c *runbookCluster) awaitTrueConditions(machine *clusterv1.Machine) {
 	c.t.Helper()
 	c.eventually("true conditions", func(context.Context) error {
-		statuses := c.run(fmt.Sprintf(`kubectl get machine %s --namespace %s --request-timeout=3s --output=jsonpath='{range .status.conditions[*]}{.type}={.status} {end}' || true`,
+		statuses := c.run(fmt.Sprintf(`kubectl get machine %s --namespace %s --request-timeout=3s `+
+			`--output=jsonpath='{range .status.conditions[*]}{.type}={.status} {end}' || true`,
 			machine.Name, c.namespace))
 		for _, condition := range []string{clusterv1.MachineNodeReadyCondition, controlplanev1.MachineEtcdMemberHealthyCondition} {
 			if !strings.Contains(statuses, " "+condition+"=") || strings.Contains(statuses, " "+condition+"=True") {
@@ -205,7 +207,8 @@ func (c *runbookCluster) replaceProvidersHost() {
 	token := c.tokens()
 	// CoreDNS shares the fate of the providers, as in a cluster without taints.
 	providersNode := c.componentPods()[0].Spec.NodeName
-	c.run(fmt.Sprintf(`kubectl patch deployment coredns --namespace=kube-system --patch='{"spec":{"template":{"spec":{"tolerations":[{"key":"example.com/dedicated","operator":"Exists"}]}}}}'
+	const tolerateDedicated = `{"spec":{"template":{"spec":{"tolerations":[{"key":"example.com/dedicated","operator":"Exists"}]}}}}`
+	c.run(fmt.Sprintf(`kubectl patch deployment coredns --namespace=kube-system --patch='`+tolerateDedicated+`'
 kubectl cordon --selector=kubernetes.io/hostname!=%[1]s; kubectl rollout restart deployment coredns --namespace=kube-system
 kubectl rollout status deployment coredns --namespace=kube-system --timeout=5m; kubectl uncordon --selector=kubernetes.io/hostname!=%[1]s`, providersNode))
 	host, machine := c.switchOffProviders()
@@ -234,7 +237,8 @@ kubectl rollout status deployment coredns --namespace=kube-system --timeout=5m; 
 	}
 	assert.NotContains(c.t, c.run("clusterctl k3s status lab || true"), mayBeOutdated)
 
-	c.runAsUser("kubectl annotate machine " + machine.Name + " " + controlplanev1.DeleteLocalVolumesAnnotation + "=true; kubectl delete machine --wait=false " + machine.Name)
+	c.runAsUser("kubectl annotate machine " + machine.Name + " " + controlplanev1.DeleteLocalVolumesAnnotation + "=true; " +
+		"kubectl delete machine --wait=false " + machine.Name)
 	start = time.Now()
 	c.reconnect()
 	c.awaitSpec(c.want)

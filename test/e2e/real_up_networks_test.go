@@ -158,8 +158,8 @@ spec:
 // patchManifest applies a JSON patch to the objects of a kind in lab.yaml.
 func (c *upCluster) patchManifest(kind, operations string) {
 	c.t.Helper()
-	c.run("mv lab.yaml unpatched.yaml\n" + saveAs("kustomization.yaml", fmt.Sprintf("resources: [unpatched.yaml]\npatches:\n- {target: {kind: %s}, patch: %q}\n", kind, operations)) +
-		"kubectl kustomize >lab.yaml")
+	kustomization := fmt.Sprintf("resources: [unpatched.yaml]\npatches:\n- {target: {kind: %s}, patch: %q}\n", kind, operations)
+	c.run("mv lab.yaml unpatched.yaml\n" + saveAs("kustomization.yaml", kustomization) + "kubectl kustomize >lab.yaml")
 }
 
 func (s *dockerSuite) testUpWithOwnCNIAndTaint(t *testing.T) {
@@ -167,7 +167,8 @@ func (s *dockerSuite) testUpWithOwnCNIAndTaint(t *testing.T) {
 	const up = "clusterctl k3s up lab --servers pi1 --workers pi2"
 	c.scenario(t, "a spec without a CNI", func() {
 		c.writeManifest(up+" --endpoint 192.0.2.10", ", flannelBackend: none, disableNetworkPolicy: true", "")
-		c.patchManifest("KThreesControlPlane", `[{"op": "add", "path": "/spec/kthreesConfigSpec/agentConfig/nodeTaints", "value": ["node-role.kubernetes.io/control-plane:NoSchedule"]}]`)
+		const addTaint = `[{"op": "add", "path": "/spec/kthreesConfigSpec/agentConfig/nodeTaints", "value": ["node-role.kubernetes.io/control-plane:NoSchedule"]}]`
+		c.patchManifest("KThreesControlPlane", addTaint)
 		assert.Contains(c.t, c.run("! "+up+" -f lab.yaml"), "the spec installs no CNI")
 		c.requirePristine("host-1")
 		c.patchManifest("KThreesControlPlane", `[{"op": "add", "path": "/spec/kthreesConfigSpec/files/-", "value": `+
@@ -195,7 +196,8 @@ func (s *dockerSuite) testUpOffline(t *testing.T) {
 	mirror, err := s.engine.StartMirror(t.Context())
 	require.NoError(t, err)
 	t.Cleanup(mirror.Stop)
-	c.runOn("gateway", "iptables -A FORWARD -s 192.0.2.0/24 -p tcp --syn -m multiport ! --dports "+environment.MirrorPort+","+environment.WebMirrorPort+" -j REJECT")
+	mirrorPorts := environment.MirrorPort + "," + environment.WebMirrorPort
+	c.runOn("gateway", "iptables -A FORWARD -s 192.0.2.0/24 -p tcp --syn -m multiport ! --dports "+mirrorPorts+" -j REJECT")
 	c.runOn("host-1", "! curl -fs https://get.k3s.io")
 	// Without the environment's CA, clusterctl cannot use its GitHub.
 	const offline = "export SSL_CERT_FILE=/dev/null GOPROXY=off\n"

@@ -31,7 +31,8 @@ webhooks:
 // testScheduledBackup runs the manual's script without an SSH agent, and with more old files than it keeps.
 func (c *upCluster) testScheduledBackup() {
 	scale := func(replicas string) {
-		c.run(`for namespace in $(kubectl get namespaces --output=name | grep -o 'capi-.*'); do kubectl scale deployments --all --namespace $namespace --replicas=` + replicas + "; done")
+		c.run(`for namespace in $(kubectl get namespaces --output=name | grep -o 'capi-.*'); ` +
+			`do kubectl scale deployments --all --namespace $namespace --replicas=` + replicas + "; done")
 	}
 	scale("0")
 	c.run("kubectl wait pods --all-namespaces --selector=cluster.x-k8s.io/provider --for=delete --timeout=5m")
@@ -53,7 +54,8 @@ func (c *upCluster) testCanceledRecovery(want clusterSpec) {
 	const (
 		volume = "/var/lib/rancher/k3s/storage/pvc-1/file"
 		files  = "cd /var/lib/rancher/k3s; sha256sum " + volume + " server/token server/tls/*-ca.* server/db/snapshots/* /usr/local/bin/k3s " +
-			"/etc/rancher/k3s/config.yaml /etc/rancher/k3s/config.yaml.d/* /etc/rancher/node/password /etc/systemd/system/k3s.service* /var/lib/cluster-api-k3s/machine 2>/dev/null || true"
+			"/etc/rancher/k3s/config.yaml /etc/rancher/k3s/config.yaml.d/* /etc/rancher/node/password " +
+			"/etc/systemd/system/k3s.service* /var/lib/cluster-api-k3s/machine 2>/dev/null || true"
 	)
 	snapshot := strings.TrimSpace(c.run("ls lab-*.snapshot.age | tail -n 1"))
 	c.mark("newer")

@@ -197,7 +197,8 @@ func (c *runbookCluster) newestSnapshot() string {
 
 func (c *runbookCluster) saveClusterKey(file string) {
 	c.t.Helper()
-	c.run(fmt.Sprintf(`umask 077; kubectl get secret lab-ssh-key --namespace %s --template='{{index .data %q | base64decode}}' >%s`, c.namespace, infrav1.PrivateKeyKey, file))
+	c.run(fmt.Sprintf(`umask 077; kubectl get secret lab-ssh-key --namespace %s --template='{{index .data %q | base64decode}}' >%s`,
+		c.namespace, infrav1.PrivateKeyKey, file))
 }
 
 // assertLogin checks with OpenSSH whether hosts accept the key in a file.
@@ -277,7 +278,8 @@ func (c *runbookCluster) adoptCertManager(server string) {
 	const deployments = "kubectl get deployments --namespace cert-manager --output=jsonpath='{..uid} {..generation}'"
 	commands := strings.Join(steps(c.t, "cert-manager.md", "Adopt cert-manager with Helm"), "")
 	assert.Contains(c.t, c.follow(commands, "oci://quay.io/jetstack/charts/cert-manager", chart), "STATUS: deployed")
-	assert.Equal(c.t, "true true true", c.run(`kubectl get deployments --namespace cert-manager --output=jsonpath='{..nodeSelector.node-role\.kubernetes\.io/control-plane}'`))
+	const getSelectors = `kubectl get deployments --namespace cert-manager --output=jsonpath='{..nodeSelector.node-role\.kubernetes\.io/control-plane}'`
+	assert.Equal(c.t, "true true true", c.run(getSelectors))
 
 	before := c.run(deployments)
 	c.run(`echo 'func init() { _ = os.Getenv("NEWER") }' >>main.go; make up`)

@@ -87,7 +87,8 @@ func (c *upCluster) writeManifest(up, serverConfig, more string) {
 		", serverConfig: {disableComponents: [traefik, metrics-server, local-storage]"+serverConfig+"}}}") +
 		kustomizePatch("KThreesConfigTemplate", "spec: {template: {spec: {agentConfig: "+allowCgroupV1+"}}}")
 	c.run(up + " --dry-run --version " + c.version + " >printed.yaml || test -s printed.yaml\n" +
-		saveAs("kustomization.yaml", "resources: [printed.yaml]\npatches:\n"+patches) + saveAs("more.yaml", "---\n"+more) + "kubectl kustomize | cat - more.yaml >lab.yaml")
+		saveAs("kustomization.yaml", "resources: [printed.yaml]\npatches:\n"+patches) + saveAs("more.yaml", "---\n"+more) +
+		"kubectl kustomize | cat - more.yaml >lab.yaml")
 }
 
 // killLastJob kills the shell's last background job with its process group, and waits until the system has released its locks.
@@ -182,7 +183,8 @@ func (c *upCluster) requireRecovered(want clusterSpec, token []byte) {
 	c.awaitSpec(want)
 	assert.Equal(c.t, []string{"kept"}, c.marks())
 	assert.Equal(c.t, token, c.tokenSecret().Data["value"])
-	assert.NotContains(c.t, c.runAsUser("kubectl get nodes --output=jsonpath={..taints}; kubectl get clusters,mutatingwebhookconfigurations,validatingwebhookconfigurations --output=yaml"), "k3s-recovering")
+	assert.NotContains(c.t, c.runAsUser("kubectl get nodes --output=jsonpath={..taints}; "+
+		"kubectl get clusters,mutatingwebhookconfigurations,validatingwebhookconfigurations --output=yaml"), "k3s-recovering")
 }
 
 // testUpOnOneHost interrupts a creation and a recovery at each step.
@@ -241,7 +243,8 @@ until kubectl --kubeconfig lab.kubeconfig get namespace capi-k3s-bootstrap-syste
 		const recovery = up + " --workers pi2 --snapshot snapshot"
 		assert.Contains(c.t, c.run("! "+up), "K3s is stopped on pi1")
 		assert.Contains(c.t, c.run("! "+recovery), "may be newer than the snapshot, including their volumes: pi1.")
-		c.interrupt(recovery+" --erase-hosts", "Wrote the cluster", "Stopping K3s", "Setting the previous", "Removing the previous", "Installing K3s", "Deleting the stale",
+		c.interrupt(recovery+" --erase-hosts",
+			"Wrote the cluster", "Stopping K3s", "Setting the previous", "Removing the previous", "Installing K3s", "Deleting the stale",
 			"Starting K3s", "Handing the cluster over", "Erasing the previous")
 		c.run("kubectl delete -f webhook.yaml")
 		assert.Contains(c.t, c.run("clusterctl k3s up lab --dry-run"), "would end the recovery")
@@ -275,9 +278,10 @@ func (s *dockerSuite) testUpOnThreeHosts(t *testing.T) {
 	const up = "clusterctl k3s up lab --servers pi1,pi2,pi3 --workers pi4"
 	c.scenario(t, "creation", func() {
 		s3 := fmt.Sprintf(", etcdSnapshots: {s3: {bucket: %s, endpoint: %q, secret: {name: bucket}}}", environment.S3Bucket, store.Endpoint)
-		c.writeManifest(up+" --endpoint 192.0.2.10", s3, "apiVersion: v1\nkind: Secret\nmetadata: {name: bucket}\nstringData: "+toJSON(c.t.(*testing.T), map[string]string{
-			"etcd-s3-access-key": store.AccessKey, "etcd-s3-secret-key": store.SecretKey, "etcd-s3-endpoint-ca": string(store.CA),
-		})+"\n")
+		c.writeManifest(up+" --endpoint 192.0.2.10", s3,
+			"apiVersion: v1\nkind: Secret\nmetadata: {name: bucket}\nstringData: "+toJSON(c.t.(*testing.T), map[string]string{
+				"etcd-s3-access-key": store.AccessKey, "etcd-s3-secret-key": store.SecretKey, "etcd-s3-endpoint-ca": string(store.CA),
+			})+"\n")
 		assert.Contains(c.t, c.run(up+" -f lab.yaml"), "Snapshots are uploaded to the bucket")
 		c.attach()
 		c.awaitSpec(want)

@@ -78,7 +78,8 @@ func TestControlPlane_SurvivesABadVersionAndTheLossOfAllServers(t *testing.T) {
 		}
 		require.NoError(t, server.Start(t.Context()))
 		c.eventually("a warning", func(context.Context) error {
-			if message := conditions.GetMessage(c.controlPlane(), controlplanev1.AvailableCondition); !strings.Contains(message, "the UID of Namespace kube-system changed") {
+			message := conditions.GetMessage(c.controlPlane(), controlplanev1.AvailableCondition)
+			if !strings.Contains(message, "the UID of Namespace kube-system changed") {
 				return fmt.Errorf("none yet: %q", message)
 			}
 			return nil

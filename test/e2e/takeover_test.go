@@ -39,7 +39,8 @@ func TestTakeover_AClusterOfClusterAPIK3sLivesOn(t *testing.T) {
 
 	var plan, problems bytes.Buffer
 	require.Equal(t, 1, plugin.Run(t.Context(), []string{"takeover", "plan", "-A", "--kubeconfig", at.Kubeconfig}, &plan, &problems), problems.String())
-	assert.Regexp(t, `(?s)^CLUSTER .+\ne2e-older/older +v1.33.5\+k3s1 +1 +1 +0 +no\n\n.+ Secret older-token: [^\n]+\n\n.+ Secret older-etcd: [^\n]+\n$`, plan.String())
+	const wantPlan = `(?s)^CLUSTER .+\ne2e-older/older +v1.33.5\+k3s1 +1 +1 +0 +no\n\n.+ Secret older-token: [^\n]+\n\n.+ Secret older-etcd: [^\n]+\n$`
+	assert.Regexp(t, wantPlan, plan.String())
 
 	c.takeOver(upgrade, before)
 	_, err := at.Shell(t.Context(), wayBack)
@@ -78,7 +79,8 @@ func (c *cluster) takeOver(commands string, before keepsakes) {
 	require.NoError(c.t, err)
 	require.NoError(c.t, c.at.StartOperator(c.t.Context()))
 	for _, provider := range []string{"bootstrap", "control-plane"} {
-		answer, _ := c.at.Kubectl(c.t.Context(), "auth", "can-i", "get", "secrets", "--all-namespaces", "--as=system:serviceaccount:capi-k3s-"+provider+"-system:default")
+		account := "system:serviceaccount:capi-k3s-" + provider + "-system:default"
+		answer, _ := c.at.Kubectl(c.t.Context(), "auth", "can-i", "get", "secrets", "--all-namespaces", "--as="+account)
 		assert.Equal(c.t, "no\n", answer, "the rights that cluster-api-k3s had")
 	}
 	c.eventually("the token and the CAs that the servers use", func(context.Context) error {

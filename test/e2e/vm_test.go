@@ -142,7 +142,8 @@ func (c *siteCluster) testLifeOfVM(t *testing.T, s *dockerSuite) {
 func (c *siteCluster) requireCleanAfterPowerCut() {
 	c.t.Helper()
 	c.cutPowerWhen("true", func() {})
-	assert.Empty(c.t, c.runOn("host-1", `find /etc /usr/local /var/lib ! -type d | grep -E 'k3s|rancher|kubelet|cluster-api' | grep -v '^/var/lib/systemd/' || true`))
+	const findLeftovers = `find /etc /usr/local /var/lib ! -type d | grep -E 'k3s|rancher|kubelet|cluster-api' | grep -v '^/var/lib/systemd/' || true`
+	assert.Empty(c.t, c.runOn("host-1", findLeftovers))
 }
 
 // prepareVM is [dockerSuite.prepareUp] for a virtual machine, which is host 1. files writes known_hosts and id_ed25519.

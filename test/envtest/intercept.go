@@ -51,7 +51,9 @@ func addSubResources(funcs *interceptor.Funcs, ask func(Verb, any) error) {
 		}
 		return c.SubResource(sub).Update(ctx, obj, opts...)
 	}
-	funcs.SubResourcePatch = func(ctx context.Context, c client.Client, sub string, obj client.Object, patch client.Patch, opts ...client.SubResourcePatchOption) error {
+	funcs.SubResourcePatch = func(
+		ctx context.Context, c client.Client, sub string, obj client.Object, patch client.Patch, opts ...client.SubResourcePatchOption,
+	) error {
 		if err := ask(Patch, obj); err != nil {
 			return err
 		}

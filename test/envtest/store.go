@@ -35,7 +35,8 @@ func (e *Env) askEtcd(t testing.TB, method string, request map[string][]byte, an
 	t.Helper()
 	body, err := json.Marshal(request)
 	require.NoError(t, err)
-	response, err := http.Post(e.envtest.ControlPlane.Etcd.URL.JoinPath("v3/kv", method).String(), "application/json", bytes.NewReader(body)) //nolint:noctx // a test's own etcd
+	address := e.envtest.ControlPlane.Etcd.URL.JoinPath("v3/kv", method).String()
+	response, err := http.Post(address, "application/json", bytes.NewReader(body)) //nolint:noctx // a test's own etcd
 	require.NoError(t, err)
 	defer func() { _ = response.Body.Close() }()
 	require.Equal(t, http.StatusOK, response.StatusCode)

@@ -76,7 +76,8 @@ func (a auditLog) writesSince(position int64, except ...string) (writes, error) 
 		case err != nil:
 			return nil, fmt.Errorf("decoding the audit log: %w", err)
 		}
-		if binary, _, _ := strings.Cut(event.UserAgent, "/"); binary == coreProgram || binary == filepath.Base(os.Args[0]) || slices.Contains(except, event.ObjectRef.Name) {
+		binary, _, _ := strings.Cut(event.UserAgent, "/")
+		if binary == coreProgram || binary == filepath.Base(os.Args[0]) || slices.Contains(except, event.ObjectRef.Name) {
 			continue
 		}
 		request := event.Verb + " " + path.Join(event.ObjectRef.Resource, event.ObjectRef.Subresource)

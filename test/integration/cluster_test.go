@@ -281,7 +281,8 @@ func summary(cp *controlplanev1.KThreesControlPlane) string {
 // dump logs what a reader of a failure needs.
 func (s *fixture) dump() {
 	for _, m := range list(s, &clusterv1.MachineList{}).Items {
-		s.Logf("Machine %s: data %v, provider %q, node %q, deleting %v", m.Name, m.Spec.Bootstrap.DataSecretName != nil, m.Spec.ProviderID, m.Status.NodeRef.Name, !m.DeletionTimestamp.IsZero())
+		s.Logf("Machine %s: data %v, provider %q, node %q, deleting %v",
+			m.Name, m.Spec.Bootstrap.DataSecretName != nil, m.Spec.ProviderID, m.Status.NodeRef.Name, !m.DeletionTimestamp.IsZero())
 		for _, c := range m.Status.Conditions {
 			if c.Status != metav1.ConditionTrue {
 				s.Logf("    %s=%s %s %s", c.Type, c.Status, c.Reason, c.Message)

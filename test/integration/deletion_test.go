@@ -61,7 +61,8 @@ func TestDelete_ControlPlaneWithTheSameNameAdoptsAfterARestore(t *testing.T) {
 	machines, previous := s.machineNames(), s.controlPlane()
 	s.deleteControlPlane(previous, metav1.DeletePropagationBackground)
 
-	require.NoError(t, s.env.Client.Patch(background, previous.DeepCopy(), client.RawPatch("application/merge-patch+json", []byte(`{"metadata":{"finalizers":null}}`))))
+	removeFinalizers := client.RawPatch("application/merge-patch+json", []byte(`{"metadata":{"finalizers":null}}`))
+	require.NoError(t, s.env.Client.Patch(background, previous.DeepCopy(), removeFinalizers))
 	s.awaitNoControllers()
 	s.env.Create(t, &controlplanev1.KThreesControlPlane{ObjectMeta: s.meta(), Spec: previous.Spec})
 	s.awaitSettled(1, 1)
@@ -82,7 +83,8 @@ func TestDelete_ClusterTakesEverythingButTheKeysOfItsBucket(t *testing.T) {
 			cluster(s, metav1.DeletePropagationBackground)
 		},
 		"with all objects of its manifest": func(s *fixture) {
-			for _, object := range onlyKinds(s.backup(), "KThreesControlPlane", builder.GenericInfrastructureClusterKind, builder.GenericInfrastructureMachineTemplateKind) {
+			objects := onlyKinds(s.backup(), "KThreesControlPlane", builder.GenericInfrastructureClusterKind, builder.GenericInfrastructureMachineTemplateKind)
+			for _, object := range objects {
 				require.NoError(s, s.env.Client.Delete(background, object))
 			}
 			cluster(s, metav1.DeletePropagationBackground)

@@ -105,7 +105,8 @@ func TestHosted_NeverChangesOrMountsForeignSecrets(t *testing.T) {
 
 	secrets := h.allSecrets()
 	assert.Empty(t, h.restartsDuring(func() {
-		for suffix, key := range map[string]string{"-token": "value", "-root": "tls.key", "-hosted-config": "config.yaml", "-hosted-seed": "server_tls_server-ca.key"} {
+		keyBySuffix := map[string]string{"-token": "value", "-root": "tls.key", "-hosted-config": "config.yaml", "-hosted-seed": "server_tls_server-ca.key"}
+		for suffix, key := range keyBySuffix {
 			require.Contains(t, secrets[h.name+suffix], key)
 			h.change(func(cp *controlplanev1.KThreesHostedControlPlane) {
 				cp.Spec.Files = []controlplanev1.HostedFile{fileFrom("copy", h.name+suffix, key)}

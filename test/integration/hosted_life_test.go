@@ -275,7 +275,8 @@ func TestHosted_BlocksAMoveUntilItIsAllowed(t *testing.T) {
 		object := object.DeepCopy() // Patch overwrites it.
 		// Delete first, because a controller can add its finalizer again until the deletion has begun.
 		require.NoError(t, client.IgnoreNotFound(h.env.Client.Delete(background, object)))
-		require.NoError(t, client.IgnoreNotFound(h.env.Client.Patch(background, object, client.RawPatch("application/merge-patch+json", []byte(`{"metadata":{"finalizers":null}}`)))))
+		removeFinalizers := client.RawPatch("application/merge-patch+json", []byte(`{"metadata":{"finalizers":null}}`))
+		require.NoError(t, client.IgnoreNotFound(h.env.Client.Patch(background, object, removeFinalizers)))
 	}
 	h.awaitRemaining(h.step, "PersistentVolumeClaim "+hostedClaim, "NetworkPolicy "+hostedName)
 

@@ -166,7 +166,8 @@ func (c *releasedCluster) remove() {
 			for _, object := range list(c.fixture, objects).Items {
 				left = fmt.Errorf("%s exists", describe(&object))
 				require.NoError(c, client.IgnoreNotFound(env.Client.Delete(background, &object)))
-				require.NoError(c, client.IgnoreNotFound(env.Client.Patch(background, &object, c.mergePatch(map[string]any{"metadata": map[string]any{"finalizers": nil}}))))
+				removeFinalizers := c.mergePatch(map[string]any{"metadata": map[string]any{"finalizers": nil}})
+				require.NoError(c, client.IgnoreNotFound(env.Client.Patch(background, &object, removeFinalizers)))
 			}
 		}
 		if _, err := core.workloads.GetClient(background, c.clusterKey()); err == nil {

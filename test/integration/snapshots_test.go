@@ -35,7 +35,8 @@ func TestSnapshots(t *testing.T) {
 	s.servers.setDiskFull(true)
 	s.change(func(cp *controlplanev1.KThreesControlPlane) { cp.Spec.Version = "v1.37.1+k3s1" })
 	s.await("a word about the snapshot", func() {}, func() error {
-		if message := conditions.GetMessage(s.controlPlane(), controlplanev1.RollingOutCondition); !strings.Contains(message, "set spec.rollout.snapshotPolicy to Never") {
+		message := conditions.GetMessage(s.controlPlane(), controlplanev1.RollingOutCondition)
+		if !strings.Contains(message, "set spec.rollout.snapshotPolicy to Never") {
 			return errors.New(message)
 		}
 		return nil

@@ -155,7 +155,8 @@ func requireSameAsPlain(t *testing.T, name string, cluster *clusterv1.Cluster, c
 		case flavour.cluster + "Template":
 			if want == nil {
 				// The plain template has the endpoint in the Cluster.
-				want = map[string]any{"controlPlaneEndpoint": one(t, plain, "cluster.x-k8s.io/v1beta2", "Cluster", "example").Object["spec"].(map[string]any)["controlPlaneEndpoint"]}
+				example := one(t, plain, "cluster.x-k8s.io/v1beta2", "Cluster", "example")
+				want = map[string]any{"controlPlaneEndpoint": example.Object["spec"].(map[string]any)["controlPlaneEndpoint"]}
 			}
 			want = map[string]any{"template": map[string]any{"spec": want}}
 		}
@@ -164,7 +165,9 @@ func requireSameAsPlain(t *testing.T, name string, cluster *clusterv1.Cluster, c
 }
 
 // patch changes a template as the topology controller does.
-func patch(t *testing.T, cluster *clusterv1.Cluster, class *clusterv1.ClusterClass, obj *unstructured.Unstructured, holder runtimehooksv1.HolderReference, builtin string) {
+func patch(
+	t *testing.T, cluster *clusterv1.Cluster, class *clusterv1.ClusterClass, obj *unstructured.Unstructured, holder runtimehooksv1.HolderReference, builtin string,
+) {
 	t.Helper()
 	defined := map[string]bool{}
 	for _, variable := range class.Spec.Variables {

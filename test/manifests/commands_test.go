@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -36,7 +37,11 @@ func TestDocs_CommandsForTheTokenRun(t *testing.T) {
 	env.Create(t, server)
 	directory := t.TempDir()
 
-	commands := append(append(shellBlocks(t, "../../docs/join-token.md"), shellBlocks(t, "../../docs/backup.md")...), shellBlocks(t, "../../docs/disaster-recovery.md")...)
+	commands := slices.Concat(
+		shellBlocks(t, "../../docs/join-token.md"),
+		shellBlocks(t, "../../docs/backup.md"),
+		shellBlocks(t, "../../docs/disaster-recovery.md"),
+	)
 	require.Len(t, commands, 9, "a command was added: what does it need here?")
 	for i, command := range commands {
 		switch i {

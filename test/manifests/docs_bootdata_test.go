@@ -70,7 +70,9 @@ func TestDocs_ConfigsBecomeBootstrapData(t *testing.T) {
 
 // bootstrap runs the bootstrap provider for a new Machine. It returns the KThreesConfig and the bootstrap data, which is
 // nil if the provider created none.
-func bootstrap(t *testing.T, cluster *clusterv1.Cluster, name string, spec bootstrapv1.KThreesConfigSpec, change ...func(*clusterv1.Machine)) (*bootstrapv1.KThreesConfig, []byte) {
+func bootstrap(
+	t *testing.T, cluster *clusterv1.Cluster, name string, spec bootstrapv1.KThreesConfigSpec, change ...func(*clusterv1.Machine),
+) (*bootstrapv1.KThreesConfig, []byte) {
 	t.Helper()
 	return bootstrapWithEvents(t, events.NewFakeRecorder(100), cluster, name, spec, change...)
 }

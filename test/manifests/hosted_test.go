@@ -44,7 +44,8 @@ var hostedSettingsCases = []hostedCase{
 	{"endpoint without a port", `controlPlaneEndpoint: {host: a.example.com}`, refusal{"controlPlaneEndpoint", "needs a port"}},
 	{"endpoint without a host", `controlPlaneEndpoint: {port: 443}`, refusal{}},
 	{
-		"endpoint without a host beside a node port", `controlPlaneEndpoint: {port: 443}, service: {type: NodePort, nodePort: 30443, advertiseAddresses: [192.0.2.1]}`,
+		"endpoint without a host beside a node port",
+		`controlPlaneEndpoint: {port: 443}, service: {type: NodePort, nodePort: 30443, advertiseAddresses: [192.0.2.1]}`,
 		refusal{"controlPlaneEndpoint", "set a host, or remove controlPlaneEndpoint"},
 	},
 

@@ -22,7 +22,10 @@ var hostedUpdateCases = []struct {
 	{"kubectl replace without the endpoint", withEndpoint, ``, refusal{}},
 	{"host set by the operator", `controlPlaneEndpoint: {port: 6443}`, withEndpoint, refusal{}},
 	{"kubectl replace with only the port", withEndpoint, `controlPlaneEndpoint: {port: 6443}`, refusal{}},
-	{"different port without a host", withEndpoint, `controlPlaneEndpoint: {port: 443}`, refusal{"spec.controlPlaneEndpoint", "controlPlaneEndpoint is immutable"}},
+	{
+		"different port without a host", withEndpoint, `controlPlaneEndpoint: {port: 443}`,
+		refusal{"spec.controlPlaneEndpoint", "controlPlaneEndpoint is immutable"},
+	},
 	{
 		"different host", withEndpoint, `controlPlaneEndpoint: {host: b.example.com, port: 6443}`,
 		refusal{"spec.controlPlaneEndpoint", "controlPlaneEndpoint is immutable"},

@@ -29,7 +29,10 @@ var providers = []struct {
 }{
 	{release.BootstrapComponents, "bootstrap-k3s", "capi-k3s-bootstrap-system", "--controllers=bootstrap", "bootstrap.cluster.x-k8s.io", 2},
 	{release.ControlPlaneComponents, "control-plane-k3s", "capi-k3s-control-plane-system", "--controllers=controlplane", "controlplane.cluster.x-k8s.io", 4},
-	{release.InfrastructureComponents, "infrastructure-k3s", "capi-k3s-infrastructure-system", "--controllers=infrastructure", "infrastructure.cluster.x-k8s.io", 5},
+	{
+		release.InfrastructureComponents, "infrastructure-k3s", "capi-k3s-infrastructure-system",
+		"--controllers=infrastructure", "infrastructure.cluster.x-k8s.io", 5,
+	},
 }
 
 func TestManifests_FollowTheContractOfClusterctl(t *testing.T) {

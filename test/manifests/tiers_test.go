@@ -17,7 +17,8 @@ func TestTiers_MakeTestNeedsNoVeleroPostgreSQLOrDocker(t *testing.T) {
 	t.Parallel()
 	quick, all := dryRun(t, "test", "IS_ROOT=yes"), dryRun(t, "test-all", "IS_ROOT=yes")
 	for _, heavy := range []string{
-		"cmd/velero", "k3s-io/kine", "deps.sh all", " ./test/integration", "./conformance", "./test/quickstart", "-C test/fleet", "debian.sh", "TestDocker", "./kubelet", "runtime.sh",
+		"cmd/velero", "k3s-io/kine", "deps.sh all", " ./test/integration", "./conformance", "./test/quickstart",
+		"-C test/fleet", "debian.sh", "TestDocker", "./kubelet", "runtime.sh",
 		"hack/release-tools", "generate-check.sh", "golangci-lint run", "/test/manifests",
 	} {
 		assert.NotContains(t, quick, heavy)

@@ -95,7 +95,10 @@ func Save(t testing.TB, compact bool, entries ...Entry) string {
 	}()
 	connection, err := grpc.NewClient("unix://"+directory+"/client:0", grpc.WithTransportCredentials(insecure.NewCredentials()),
 		grpc.WithDefaultCallOptions(grpc.WaitForReady(true)),
-		grpc.WithConnectParams(grpc.ConnectParams{Backoff: backoff.Config{BaseDelay: 20 * time.Millisecond, Multiplier: 1, MaxDelay: time.Second}, MinConnectTimeout: time.Minute}))
+		grpc.WithConnectParams(grpc.ConnectParams{
+			Backoff:           backoff.Config{BaseDelay: 20 * time.Millisecond, Multiplier: 1, MaxDelay: time.Second},
+			MinConnectTimeout: time.Minute,
+		}))
 	require.NoError(t, err)
 	defer connection.Close()
 

@@ -76,7 +76,9 @@ func (o *Observer) Record(ctx context.Context, done func(*controlplanev1.KThrees
 }
 
 // sample treats an object or a server that cannot be read as missing.
-func (o *Observer) sample(ctx context.Context, cluster *clusterv1.Cluster, controlPlane *controlplanev1.KThreesControlPlane, machines []clusterv1.Machine) *State {
+func (o *Observer) sample(
+	ctx context.Context, cluster *clusterv1.Cluster, controlPlane *controlplanev1.KThreesControlPlane, machines []clusterv1.Machine,
+) *State {
 	s := &State{
 		Provisioned: ptr.Deref(cluster.Status.Initialization.InfrastructureProvisioned, false), Owned: len(controlPlane.OwnerReferences) > 0,
 		Initialized:        conditions.IsTrue(controlPlane, controlplanev1.InitializedCondition),

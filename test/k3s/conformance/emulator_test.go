@@ -55,7 +55,8 @@ func TestEmulatorNodes(t *testing.T) {
 		assert.Contains(t, node.Annotations["k3s.io/node-args"], `"--token","********"`)
 		assert.NotContains(t, fmt.Sprint(node.Annotations), password)
 	})
-	basis.Run(t, "refused agents", basis.Derived("Joining workers", "pkg/cli/agent/agent.go", "pkg/configfilearg/parser.go", "kubernetes/cmd/kubelet/app/options/options.go"),
+	basis.Run(t, "refused agents",
+		basis.Derived("Joining workers", "pkg/cli/agent/agent.go", "pkg/configfilearg/parser.go", "kubernetes/cmd/kubelet/app/options/options.go"),
 		func(t *testing.T) { refusedAgents(t, s1, w1) })
 	basis.Run(t, "endless agents", basis.Derived("Joining workers", "pkg/agent/run.go", "pkg/agent/config/config.go"),
 		func(t *testing.T) { endlessAgents(t, s1, w1) })
@@ -156,10 +157,13 @@ func refusedAgents(t *testing.T, s1, m *machine) {
 		config settings
 		want   string
 	}{
-		"no token":    {settings{"server": s1.url("")}, "Error: --token is required"},
-		"no server":   {settings{"token": agentToken}, "Error: --server is required"},
-		"server key":  {settings{"server": s1.url(""), "token": agentToken, "tls-san": "x"}, "Error: flag provided but not defined: -tls-san"},
-		"role label":  {settings{"server": s1.url(""), "token": agentToken, "node-label": "node-role.kubernetes.io/worker=x"}, "unknown 'kubernetes.io' or 'k8s.io' labels specified with --node-labels: [node-role.kubernetes.io/worker]"},
+		"no token":   {settings{"server": s1.url("")}, "Error: --token is required"},
+		"no server":  {settings{"token": agentToken}, "Error: --server is required"},
+		"server key": {settings{"server": s1.url(""), "token": agentToken, "tls-san": "x"}, "Error: flag provided but not defined: -tls-san"},
+		"role label": {
+			settings{"server": s1.url(""), "token": agentToken, "node-label": "node-role.kubernetes.io/worker=x"},
+			"unknown 'kubernetes.io' or 'k8s.io' labels specified with --node-labels: [node-role.kubernetes.io/worker]",
+		},
 		"wrong taint": {settings{"server": s1.url(""), "token": agentToken, "node-taint": "x=y"}, "invalid taint spec: x=y"},
 	} {
 		basis.Row(t, name, func(t *testing.T) {

@@ -57,22 +57,24 @@ func TestPod(t *testing.T) {
 	besideOthers(t)
 	h := startHostedServer(t, 101, settings{"secrets-encryption": true, "tls-san": "endpoint.example"})
 
-	basis.Run(t, "restricted container", basis.Observed(basis.SuiteRun, "a server without an agent runs without root on a read-only file system"), func(t *testing.T) {
-		config, err := clientcmd.BuildConfigFromFlags("", h.first.path("tmp", "kubeconfig"))
-		require.NoError(t, err)
-		assert.Equal(t, "https://127.0.0.1:6443", config.Host)
-		config.Host = fmt.Sprintf("https://%s:%d", h.first.address, advertisedPort)
-		ready, err := kubernetes.NewForConfigOrDie(config).RESTClient().Get().AbsPath("/readyz").DoRaw(t.Context())
-		require.NoError(t, err, "the certificate includes the address of --tls-san")
-		assert.Equal(t, "ok", string(ready))
-		assert.Contains(t, h.first.servedCertificate(t).DNSNames, "endpoint.example", "the flag adds to the names in config.yaml")
-		eventually(t, func() error {
-			_, err := os.Stat(h.first.path("etc", "rancher", "node", "password"))
-			return err
+	basis.Run(t, "restricted container",
+		basis.Observed(basis.SuiteRun, "a server without an agent runs without root on a read-only file system"),
+		func(t *testing.T) {
+			config, err := clientcmd.BuildConfigFromFlags("", h.first.path("tmp", "kubeconfig"))
+			require.NoError(t, err)
+			assert.Equal(t, "https://127.0.0.1:6443", config.Host)
+			config.Host = fmt.Sprintf("https://%s:%d", h.first.address, advertisedPort)
+			ready, err := kubernetes.NewForConfigOrDie(config).RESTClient().Get().AbsPath("/readyz").DoRaw(t.Context())
+			require.NoError(t, err, "the certificate includes the address of --tls-san")
+			assert.Equal(t, "ok", string(ready))
+			assert.Contains(t, h.first.servedCertificate(t).DNSNames, "endpoint.example", "the flag adds to the names in config.yaml")
+			eventually(t, func() error {
+				_, err := os.Stat(h.first.path("etc", "rancher", "node", "password"))
+				return err
+			})
+			// The first merge of the listener's certificate must precede the next case's restart.
+			waitStoredCertificate(t, h.first, h.first.ip)
 		})
-		// The first merge of the listener's certificate must precede the next case's restart.
-		waitStoredCertificate(t, h.first, h.first.ip)
-	})
 	basis.Run(t, "linked database", basis.Observed(basis.SuiteRun, "server/db can be a link, and has no Secret or key in plain text"), func(t *testing.T) {
 		h.process.stop(t)
 		assert.Equal(t, 0, h.process.waitExit(t))

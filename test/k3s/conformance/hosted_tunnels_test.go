@@ -51,22 +51,27 @@ func TestPodTunnels(t *testing.T) {
 	require.NoError(t, runCommand("ip", "-n", worker.name, "address", "add", workloadIP+"/32", "dev", "lo"))
 	createWorkload(t, first, "app", worker.name, workloadIP)
 
-	basis.Run(t, "advertised addresses", basis.Derived("Hosted control planes", "pkg/daemons/control/server.go", "kubernetes/pkg/controlplane/reconcilers/lease.go"),
+	basis.Run(t, "advertised addresses",
+		basis.Derived("Hosted control planes", "pkg/daemons/control/server.go", "kubernetes/pkg/controlplane/reconcilers/lease.go"),
 		func(t *testing.T) {
 			waitEndpoints(t, first, advertisedPort, first.address, pods[1].address, pods[2].address)
 		})
-	basis.Run(t, "logs", basis.Derived("Hosted control planes", "pkg/agent/tunnel/tunnel.go", "pkg/daemons/control/tunnel.go", "pkg/daemons/control/deps/deps.go"), func(t *testing.T) {
-		for _, p := range pods {
-			eventually(t, func() error { return readLogs(t, p, worker) })
-			for range 10 {
-				assert.NoError(t, readLogs(t, p, worker), p.name)
+	basis.Run(t, "logs",
+		basis.Derived("Hosted control planes", "pkg/agent/tunnel/tunnel.go", "pkg/daemons/control/tunnel.go", "pkg/daemons/control/deps/deps.go"),
+		func(t *testing.T) {
+			for _, p := range pods {
+				eventually(t, func() error { return readLogs(t, p, worker) })
+				for range 10 {
+					assert.NoError(t, readLogs(t, p, worker), p.name)
+				}
 			}
-		}
-	})
-	basis.Run(t, "webhooks", basis.Derived("Hosted control planes", "pkg/daemons/control/server.go", "pkg/daemons/control/tunnel.go", "pkg/nodeconfig/nodeconfig.go"), func(t *testing.T) {
-		basis.Row(t, "node address", func(t *testing.T) { webhookIsReachable(t, pods, worker, "on-node", worker.ip) })
-		basis.Row(t, "pod address", func(t *testing.T) { webhookIsReachable(t, pods, worker, "on-pod", workloadIP) })
-	})
+		})
+	basis.Run(t, "webhooks",
+		basis.Derived("Hosted control planes", "pkg/daemons/control/server.go", "pkg/daemons/control/tunnel.go", "pkg/nodeconfig/nodeconfig.go"),
+		func(t *testing.T) {
+			basis.Row(t, "node address", func(t *testing.T) { webhookIsReachable(t, pods, worker, "on-node", worker.ip) })
+			basis.Row(t, "pod address", func(t *testing.T) { webhookIsReachable(t, pods, worker, "on-pod", workloadIP) })
+		})
 	basis.Run(t, "unknown address", basis.Observed(basis.SuiteRun, "the server dials an address of no Pod directly"), func(t *testing.T) {
 		_, _, got := connect(t, first.machine, first.admin(t), "", "10.42.0.6:443")
 		assert.Equal(t, 502, got.Code)
@@ -87,14 +92,16 @@ func TestPodTunnels(t *testing.T) {
 		})
 		agent.waitLog(t, "connect not allowed")
 	})
-	basis.Run(t, "stopped server", basis.Derived("Hosted control planes", "pkg/cli/server/server.go", "pkg/daemons/control/server.go", "pkg/agent/loadbalancer/servers.go"), func(t *testing.T) {
-		// The worker prefers the first server, whose load balancer keeps accepting connections.
-		servers[0].stop(t)
-		assert.NoError(t, checkEndpoints(t, pods[1], advertisedPort, first.address, pods[1].address, pods[2].address), "the address stays until its lease expires")
-		waitEndpoints(t, pods[1], advertisedPort, pods[1].address, pods[2].address)
-		agent.waitLog(t, fmt.Sprintf("Stopped tunnel to %s:%d", first.address, advertisedPort))
-		waitHeartbeat(t, pods[1], worker)
-	})
+	basis.Run(t, "stopped server",
+		basis.Derived("Hosted control planes", "pkg/cli/server/server.go", "pkg/daemons/control/server.go", "pkg/agent/loadbalancer/servers.go"),
+		func(t *testing.T) {
+			// The worker prefers the first server, whose load balancer keeps accepting connections.
+			servers[0].stop(t)
+			assert.NoError(t, checkEndpoints(t, pods[1], advertisedPort, first.address, pods[1].address, pods[2].address), "the address stays until its lease expires")
+			waitEndpoints(t, pods[1], advertisedPort, pods[1].address, pods[2].address)
+			agent.waitLog(t, fmt.Sprintf("Stopped tunnel to %s:%d", first.address, advertisedPort))
+			waitHeartbeat(t, pods[1], worker)
+		})
 	basis.Run(t, "shared address", basis.Derived("Hosted control planes", "pkg/agent/tunnel/tunnel.go", "pkg/daemons/control/tunnel.go"), func(t *testing.T) {
 		for i := 1; i <= 2; i++ {
 			servers[i].stop(t)
@@ -104,26 +111,30 @@ func TestPodTunnels(t *testing.T) {
 		oneServerHasTheTunnel(t, agent, worker, pods[1], pods[2])
 	})
 	only := pods[1]
-	basis.Run(t, "restart of the only server", basis.Derived("Hosted control planes", "pkg/agent/tunnel/tunnel.go", "pkg/nodepassword/validate.go"), func(t *testing.T) {
-		servers[2].stop(t)
-		servers[1].stop(t)
-		servers[1] = only.replace(t, config)
-		eventually(t, func() error { return readLogs(t, only, worker) })
-		waitHeartbeat(t, only, worker)
-		assert.True(t, agent.running())
-	})
-	basis.Run(t, "other CAs", basis.Derived("Hosted control planes", "pkg/agent/run.go", "pkg/agent/tunnel/tunnel.go", "pkg/clientaccess/token.go"), func(t *testing.T) {
-		// Without datastore-endpoint, the server creates a new cluster with the same token in its empty volume.
-		servers[1].stop(t)
-		only.replace(t)
-		agent.waitLog(t, "certificate signed by unknown authority")
-		assert.True(t, agent.running())
-		agent.stop(t)
-		worker.start(t, "agent").waitLog(t, "token CA hash does not match the Cluster CA certificate hash")
-		nodes, err := only.kube(t).CoreV1().Nodes().List(t.Context(), metav1.ListOptions{})
-		require.NoError(t, err)
-		assert.Empty(t, nodes.Items)
-	})
+	basis.Run(t, "restart of the only server",
+		basis.Derived("Hosted control planes", "pkg/agent/tunnel/tunnel.go", "pkg/nodepassword/validate.go"),
+		func(t *testing.T) {
+			servers[2].stop(t)
+			servers[1].stop(t)
+			servers[1] = only.replace(t, config)
+			eventually(t, func() error { return readLogs(t, only, worker) })
+			waitHeartbeat(t, only, worker)
+			assert.True(t, agent.running())
+		})
+	basis.Run(t, "other CAs",
+		basis.Derived("Hosted control planes", "pkg/agent/run.go", "pkg/agent/tunnel/tunnel.go", "pkg/clientaccess/token.go"),
+		func(t *testing.T) {
+			// Without datastore-endpoint, the server creates a new cluster with the same token in its empty volume.
+			servers[1].stop(t)
+			only.replace(t)
+			agent.waitLog(t, "certificate signed by unknown authority")
+			assert.True(t, agent.running())
+			agent.stop(t)
+			worker.start(t, "agent").waitLog(t, "token CA hash does not match the Cluster CA certificate hash")
+			nodes, err := only.kube(t).CoreV1().Nodes().List(t.Context(), metav1.ListOptions{})
+			require.NoError(t, err)
+			assert.Empty(t, nodes.Items)
+		})
 }
 
 // createWorkload creates a Pod on the Node, and reports its address as a kubelet would.

@@ -45,11 +45,13 @@ func TestRotation(t *testing.T) {
 
 	// The third server misses the rotation.
 	r.processes[r.s3].kill()
-	basis.Run(t, "interrupted request", basis.Observed(basis.SuiteRun, "repeating a half-finished request fails until cred/passwd is repaired"), func(t *testing.T) {
-		interruptRequest(t, r.s1, r.s1, r.datastore)
-		assertSnapshotLabel(t, r.s1, "interrupted", rotated)
-		repairRequest(t, r.s1, r.s1, r.datastore)
-	})
+	basis.Run(t, "interrupted request",
+		basis.Observed(basis.SuiteRun, "repeating a half-finished request fails until cred/passwd is repaired"),
+		func(t *testing.T) {
+			interruptRequest(t, r.s1, r.s1, r.datastore)
+			assertSnapshotLabel(t, r.s1, "interrupted", rotated)
+			repairRequest(t, r.s1, r.s1, r.datastore)
+		})
 	basis.Run(t, "two keys", basis.Observed(basis.SuiteRun, "two bootstrap keys need the same repair"),
 		func(t *testing.T) { r.twoKeysNeedTheSameRepair(t) })
 	basis.Run(t, "other servers", basis.Observed(basis.SuiteRun, "a server without the request mislabels snapshots and cannot store CAs"),
@@ -72,12 +74,14 @@ func TestRotation(t *testing.T) {
 		func(t *testing.T) { r.oldTokenFailsAfterTheRequest(t) })
 	basis.Run(t, "backdating", basis.Observed(basis.SuiteRun, "a changed agent token needs a backdated cred/passwd"),
 		func(t *testing.T) { r.agentTokenNeedsBackdating(t) })
-	basis.Run(t, "data after failed starts", basis.Observed(basis.SuiteRun, "failed starts change neither the bootstrap data nor the objects"), func(t *testing.T) {
-		assert.Equal(t, stored, storedEntries(t, r.datastore))
-		for _, m := range []*machine{r.s1, r.s2, r.s3} {
-			assertKept(t, m)
-		}
-	})
+	basis.Run(t, "data after failed starts",
+		basis.Observed(basis.SuiteRun, "failed starts change neither the bootstrap data nor the objects"),
+		func(t *testing.T) {
+			assert.Equal(t, stored, storedEntries(t, r.datastore))
+			for _, m := range []*machine{r.s1, r.s2, r.s3} {
+				assertKept(t, m)
+			}
+		})
 	basis.Run(t, "stored agent token", basis.Observed(basis.SuiteRun, "a request to a restarted server stores its agent token"),
 		func(t *testing.T) { r.requestStoresTheAgentToken(t) })
 	basis.Run(t, "old snapshot", basis.Observed(basis.SuiteRun, "an old snapshot restores with its server token and the new agent token"),

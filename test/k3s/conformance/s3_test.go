@@ -40,7 +40,8 @@ func startS3(t *testing.T) *s3 {
 		return err
 	})
 	return &s3{
-		request: fmt.Sprintf(`{"endpoint":%q,"bucket":"snapshots","folder":"f","accessKey":"access","secretKey":"secret","region":"r","insecure":true,"timeout":"1m0s"}`, address),
+		request: fmt.Sprintf(`{"endpoint":%q,"bucket":"snapshots","folder":"f","accessKey":"access","secretKey":"secret",`+
+			`"region":"r","insecure":true,"timeout":"1m0s"}`, address),
 		keys: settings{
 			"etcd-s3": true, "etcd-s3-endpoint": address, "etcd-s3-bucket": "snapshots", "etcd-s3-folder": "f", "etcd-s3-access-key": "access",
 			"etcd-s3-secret-key": "secret", "etcd-s3-region": "r", "etcd-s3-insecure": true,
@@ -103,7 +104,13 @@ func (s *s3) restore(t *testing.T, m *machine, name string) {
 		want string
 	}{
 		{"unknown name", s.keys, "unknown", 1, "failed to download snapshot from S3: The specified key does not exist."},
-		{"only a Secret", settings{"etcd-s3": true, "etcd-s3-config-secret": "s3cfg"}, name, 1, "cannot use S3 config secret when restoring snapshot; configuration must be set in CLI or config file"},
+		{
+			"only a Secret",
+			settings{"etcd-s3": true, "etcd-s3-config-secret": "s3cfg"},
+			name,
+			1,
+			"cannot use S3 config secret when restoring snapshot; configuration must be set in CLI or config file",
+		},
 		{"by name", s.keys, name, 0, hasBeenReset},
 	} {
 		basis.Row(t, row.name, func(t *testing.T) {

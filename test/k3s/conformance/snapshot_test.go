@@ -187,8 +187,12 @@ func refusedS3(t *testing.T, m *machine) {
 		code int
 		text string
 	}{
-		"S3 without a timeout": {`{"operation":"save","s3":{"endpoint":"` + gateway + `:9000","bucket":"snapshots","accessKey":"a","secretKey":"s","region":"r","insecure":true}}`, 400, "context deadline exceeded"},
-		"Secret alone":         {`{"operation":"save","s3":{"configSecret":"s3cfg"}}`, 400, "s3 bucket name was not set"},
+		"S3 without a timeout": {
+			`{"operation":"save","s3":{"endpoint":"` + gateway + `:9000","bucket":"snapshots","accessKey":"a","secretKey":"s","region":"r","insecure":true}}`,
+			400,
+			"context deadline exceeded",
+		},
+		"Secret alone": {`{"operation":"save","s3":{"configSecret":"s3cfg"}}`, 400, "s3 bucket name was not set"},
 	} {
 		got := asServer.Do(t, "POST", m.url("/db/snapshot"), row.body)
 		assert.Equal(t, row.code, got.Code, name)

@@ -48,13 +48,15 @@ func TestTrust(t *testing.T) {
 	}
 	const stored = "server/tls/server-ca.crt"
 
-	basis.Run(t, "stored bundle", basis.Observed(basis.SuiteRun, "a server with server-ca.crt sends no token to an endpoint with an added CA"), func(t *testing.T) {
-		endpoint := startImpostor(t, ca)
-		server := start(t, joiner, stored, settings{"server": endpoint.URL, "token": serverToken, "agent-token": agentPassword})
-		assert.Equal(t, 1, server.waitExit(t))
-		assert.Contains(t, server.message(), "certificate signed by unknown authority")
-		assert.Empty(t, endpoint.passwords())
-	})
+	basis.Run(t, "stored bundle",
+		basis.Observed(basis.SuiteRun, "a server with server-ca.crt sends no token to an endpoint with an added CA"),
+		func(t *testing.T) {
+			endpoint := startImpostor(t, ca)
+			server := start(t, joiner, stored, settings{"server": endpoint.URL, "token": serverToken, "agent-token": agentPassword})
+			assert.Equal(t, 1, server.waitExit(t))
+			assert.Contains(t, server.message(), "certificate signed by unknown authority")
+			assert.Empty(t, endpoint.passwords())
+		})
 	basis.Run(t, "downloaded bundle", basis.Observed(basis.SuiteRun, "without server-ca.crt, an affected release sends both tokens"), func(t *testing.T) {
 		endpoint := startImpostor(t, ca)
 		server := start(t, joiner, "", settings{"server": endpoint.URL, "token": serverToken, "agent-token": agentPassword})
@@ -97,28 +99,30 @@ func TestTrust(t *testing.T) {
 		server.waitUp(t)
 		assert.Empty(t, endpoint.passwords())
 	})
-	basis.Run(t, "CA rotation", basis.Observed(basis.SuiteRun, "a stored bundle with a different CA under the same root works, and is replaced"), func(t *testing.T) {
-		first := newMachine(t, "c", 131)
-		first.configure(t, settings{"cluster-init": true, "token": password})
-		ca.write(t, first)
-		first.start(t, "server").waitUp(t)
-		join := func(t *testing.T, m *machine, want []byte) {
-			start(t, m, stored, settings{"server": first.url(""), "token": serverToken}).waitUp(t)
-			assert.Equal(t, string(want), m.read(t, m.server("tls", "server-ca.crt")))
-		}
-		previous := ca.files["server-ca.crt"]
-		ca.renew(t, "server-ca")
-		basis.Row(t, "before the upload", func(t *testing.T) { join(t, joiner, previous) })
+	basis.Run(t, "CA rotation",
+		basis.Observed(basis.SuiteRun, "a stored bundle with a different CA under the same root works, and is replaced"),
+		func(t *testing.T) {
+			first := newMachine(t, "c", 131)
+			first.configure(t, settings{"cluster-init": true, "token": password})
+			ca.write(t, first)
+			first.start(t, "server").waitUp(t)
+			join := func(t *testing.T, m *machine, want []byte) {
+				start(t, m, stored, settings{"server": first.url(""), "token": serverToken}).waitUp(t)
+				assert.Equal(t, string(want), m.read(t, m.server("tls", "server-ca.crt")))
+			}
+			previous := ca.files["server-ca.crt"]
+			ca.renew(t, "server-ca")
+			basis.Row(t, "before the upload", func(t *testing.T) { join(t, joiner, previous) })
 
-		body, err := json.Marshal(bootstrap.Data{
-			"ServerCA":    {Timestamp: time.Now(), Content: ca.files["server-ca.crt"]},
-			"ServerCAKey": {Timestamp: time.Now(), Content: ca.files["server-ca.key"]},
+			body, err := json.Marshal(bootstrap.Data{
+				"ServerCA":    {Timestamp: time.Now(), Content: ca.files["server-ca.crt"]},
+				"ServerCAKey": {Timestamp: time.Now(), Content: ca.files["server-ca.key"]},
+			})
+			require.NoError(t, err)
+			got := asServer.Do(t, "PUT", first.url("/v1-k3s/cert/cacerts"), string(body))
+			require.Equal(t, 204, got.Code, got.Body)
+			basis.Row(t, "after the upload", func(t *testing.T) { join(t, newMachine(t, "c", 133), ca.files["server-ca.crt"]) })
 		})
-		require.NoError(t, err)
-		got := asServer.Do(t, "PUT", first.url("/v1-k3s/cert/cacerts"), string(body))
-		require.Equal(t, 204, got.Code, got.Body)
-		basis.Row(t, "after the upload", func(t *testing.T) { join(t, newMachine(t, "c", 133), ca.files["server-ca.crt"]) })
-	})
 }
 
 // storeFile writes a file below the machine's data directory.

@@ -105,7 +105,9 @@ func (r *Machine) reconcileDelete(ctx context.Context, infra *infrav1.SandboxMac
 	return nil
 }
 
-func (r *Machine) reconcileNormal(ctx context.Context, infra *infrav1.SandboxMachine, owner *clusterv1.Machine, cluster *clusterv1.Cluster) (ctrl.Result, error) {
+func (r *Machine) reconcileNormal(
+	ctx context.Context, infra *infrav1.SandboxMachine, owner *clusterv1.Machine, cluster *clusterv1.Cluster,
+) (ctrl.Result, error) {
 	if controllerutil.AddFinalizer(infra, infrav1.MachineFinalizer) {
 		return ctrl.Result{RequeueAfter: time.Millisecond}, nil // written before anything is made
 	}

@@ -17,7 +17,8 @@ import (
 const patience = time.Minute
 
 // notifyReady is a shell command that sends READY=1 from the main process, and then keeps running.
-const notifyReady = `exec python3 -c 'import os,signal,socket; socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM).sendto(b"READY=1", os.environ["NOTIFY_SOCKET"]); signal.pause()'`
+const notifyReady = `exec python3 -c 'import os,signal,socket; ` +
+	`socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM).sendto(b"READY=1", os.environ["NOTIFY_SOCKET"]); signal.pause()'`
 
 // newManager has one unit "k3s" that runs the script with the extra [Service] lines.
 func newManager(t *testing.T, script, service string) *Manager {

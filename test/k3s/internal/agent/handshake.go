@@ -118,7 +118,9 @@ func (a *Agent) requestNodeCertificate(supervisor *client.Client, name string, h
 		return fmt.Errorf("%s: Post %q: http: ContentLength=189 with Body length 0", a.path(name+".crt"), supervisor.URL+api+"/"+name+".crt")
 	}
 	if client.IsCode(err, http.StatusForbidden) {
-		return fmt.Errorf("Node password rejected, duplicate hostname or contents of '%s' may not match server node-passwd entry, try enabling a unique node name with the --with-node-id flag", nodepassword.File()) //nolint:staticcheck // K3s' text
+		//nolint:staticcheck // K3s' text
+		return fmt.Errorf("Node password rejected, duplicate hostname or contents of '%s' may not match server node-passwd entry, "+
+			"try enabling a unique node name with the --with-node-id flag", nodepassword.File())
 	}
 	return err
 }

@@ -110,7 +110,8 @@ func (s *Server) checkTombstone() error {
 		return err
 	}
 	if s.opts.Control.JoinURL == "" {
-		return errors.New("tombstone file has been detected but --server is empty: backup and delete ${datadir}/server/db to create a new cluster, or set --server to rejoin the cluster")
+		return errors.New("tombstone file has been detected but --server is empty: " +
+			"backup and delete ${datadir}/server/db to create a new cluster, or set --server to rejoin the cluster")
 	}
 	logrus.Infof("tombstone file has been detected, removing ${datadir}/server/db to rejoin the cluster")
 	return os.Rename(s.dir, fmt.Sprintf("%s-backup-%d", s.dir, time.Now().Unix()))

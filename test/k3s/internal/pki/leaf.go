@@ -162,7 +162,10 @@ func EnsureLeaves(f Files, names Names) error {
 		{f.RequestHeaderCA, f.RequestHeaderCAKey, "client-auth-proxy", Request{CommonName: "system:auth-proxy", Usages: client}},
 		{f.ServerCA, f.ServerCAKey, "serving-kube-apiserver", Request{CommonName: "kube-apiserver", Names: slices.Concat(node, names.Service), Usages: server}},
 		{f.ServerCA, f.ServerCAKey, listenerName, listenerRequest(f, names.Supervisor)},
-		{f.ETCDServerCA, f.ETCDServerCAKey, "etcd/server-client", Request{CommonName: "etcd-server", Names: slices.Concat(node, []string{"kine.sock"}), Usages: both}},
+		{
+			f.ETCDServerCA, f.ETCDServerCAKey, "etcd/server-client",
+			Request{CommonName: "etcd-server", Names: slices.Concat(node, []string{"kine.sock"}), Usages: both},
+		},
 		{f.ETCDPeerCA, f.ETCDPeerCAKey, "etcd/peer-server-client", Request{CommonName: "etcd-peer", Names: node, Usages: both}},
 		{f.ETCDServerCA, f.ETCDServerCAKey, "etcd/client", Request{CommonName: "etcd-client", Usages: client}},
 	}
