@@ -58,9 +58,15 @@ func TestBackup_FailsOnKeysKnownToBeWrong(t *testing.T) {
 		"CAs that the servers do not use": {
 			change: reports(controlplanev1.CertificatesAvailableCondition, controlplanev1.CertificatesMismatchReason), fails: "the operator's advice",
 		},
-		"a token that the servers refuse": {change: reports(controlplanev1.TokenAvailableCondition, controlplanev1.TokenDriftedReason), fails: "the operator's advice"},
-		"an unverified token":             {change: reports(controlplanev1.TokenAvailableCondition, controlplanev1.TokenUnverifiedReason), warns: "the operator's advice"},
-		"a lost root":                     {change: func(t *testing.T, b *backupFixture) { b.remove(t, "c-root") }, warns: "Secret c-root is missing"},
+		"a token that the servers refuse": {
+			change: reports(controlplanev1.TokenAvailableCondition, controlplanev1.TokenDriftedReason),
+			fails:  "the operator's advice",
+		},
+		"an unverified token": {
+			change: reports(controlplanev1.TokenAvailableCondition, controlplanev1.TokenUnverifiedReason),
+			warns:  "the operator's advice",
+		},
+		"a lost root": {change: func(t *testing.T, b *backupFixture) { b.remove(t, "c-root") }, warns: "Secret c-root is missing"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			b := newBackupFixture(t)

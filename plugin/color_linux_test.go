@@ -30,7 +30,10 @@ func enableColor(t *testing.T) {
 func TestStatus_ColorsStatesWithoutMovingColumns(t *testing.T) {
 	enableColor(t)
 	f := newFixture(t)
-	f.server(t, "server", map[string]metav1.ConditionStatus{clusterv1.ReadyCondition: metav1.ConditionTrue, clusterv1.MachineUpToDateCondition: metav1.ConditionFalse})
+	f.server(t, "server", map[string]metav1.ConditionStatus{
+		clusterv1.ReadyCondition:           metav1.ConditionTrue,
+		clusterv1.MachineUpToDateCondition: metav1.ConditionFalse,
+	})
 	for _, c := range []metav1.Condition{
 		{Type: controlplanev1.AvailableCondition, Status: metav1.ConditionFalse, Reason: "Test", Message: "* first\n* second"},
 		{Type: controlplanev1.RollingOutCondition, Status: metav1.ConditionTrue, Reason: "Test"},

@@ -117,7 +117,12 @@ func TestDiff_AppliesAPendingCARotationWithTheNewStrategy(t *testing.T) {
 	f.changeControlPlane(t, func(cp *controlplanev1.KThreesControlPlane) { inPlace(cp); cp.Spec.Rollout.RotateCAsAfter = requested })
 	require.Eventually(t, func() bool { return time.Now().After(requested.Time) }, 5*time.Second, 20*time.Millisecond)
 	const replaced = "Machine m0 would be replaced: spec.rollout.rotateCAsAfter requests a CA rotation."
-	for strategy, says := range map[string]string{noFallback: "Requires a restart of K3s: spec.rollout.rotateCAsAfter", replaceFallback: replaced, "strategy: {type: RollingUpdate}": replaced} {
+	saysByStrategy := map[string]string{
+		noFallback:                        "Requires a restart of K3s: spec.rollout.rotateCAsAfter",
+		replaceFallback:                   replaced,
+		"strategy: {type: RollingUpdate}": replaced,
+	}
+	for strategy, says := range saysByStrategy {
 		file := changedFile(t, envtest.Version, "rollout: {"+strategy+", rotateCAsAfter: "+requested.UTC().Format(time.RFC3339)+"}")
 		assert.Contains(t, f.run(t, "diff", "c", "-f", file).out, says, strategy)
 	}

@@ -58,7 +58,9 @@ func TestDiff_ComparesOrNamesEveryObject(t *testing.T) {
 	f := newDiffFixture(t)
 	const next, template = "v1.36.4+k3s1", `{apiVersion: bootstrap.cluster.x-k8s.io/v1beta4, kind: KThreesConfigTemplate, metadata: {name: workers},
   spec: {template: {spec: {preK3sCommands: [a]}}}}`
-	cluster, servers, workers := clusterManifest("c", "c-control-plane"), controlPlaneManifest("c-control-plane", envtest.Version, ""), deploymentManifest("workers", "c", envtest.Version)
+	cluster := clusterManifest("c", "c-control-plane")
+	servers := controlPlaneManifest("c-control-plane", envtest.Version, "")
+	workers := deploymentManifest("workers", "c", envtest.Version)
 	renamed := controlPlaneManifest("renamed", envtest.Version, "")
 	// The API server does not check this change in the API version of cluster-api-k3s.
 	const olderVersion = `{apiVersion: controlplane.cluster.x-k8s.io/v1beta2, kind: KThreesControlPlane, metadata: {name: c-control-plane}, spec: {
@@ -74,32 +76,68 @@ func TestDiff_ComparesOrNamesEveryObject(t *testing.T) {
 		code  int
 		says  string
 	}{
-		"everything, unchanged":          {[]string{cluster, servers, workers}, 0, "Cluster " + f.cluster.Namespace + "/c: no changes.\nNo machine would be replaced.\n"},
-		"a change in the first file":     {[]string{controlPlaneManifest("c-control-plane", next, ""), workers}, 1, "Machine m0 would be replaced"},
-		"a different controlPlaneRef":    {[]string{clusterManifest("c", "renamed"), renamed, workers}, 2, "The new control plane adopts the servers once c-control-plane is deleted"},
-		"the same in v1beta1":            {[]string{inV1Beta1(clusterManifest("c", "renamed"))}, 2, "spec.controlPlaneRef would change"},
-		"a renamed control plane":        {[]string{renamed, workers}, 2, "the name differs from the Cluster's existing control plane, c-control-plane"},
-		"renamed workers":                {[]string{servers, deploymentManifest("renamed", "c", next)}, 2, "the input omits these existing objects: MachineDeployment workers"},
-		"additional workers":             {[]string{workers, deploymentManifest("more", "c", next)}, 0, "the object does not exist yet and would be created"},
-		"missing workers":                {[]string{servers}, 0, "Not compared: MachineDeployment workers: the object exists but is not in the input"},
-		"unchanged v1beta1 workers":      {[]string{inV1Beta1(workers)}, 0, "/workers: no changes"},
-		"changed v1beta1 workers":        {[]string{inV1Beta1(deploymentManifest("workers", "c", next))}, 1, "Machine w0 would be replaced"},
-		"an unknown API version":         {[]string{servers, strings.Replace(workers, "v1beta2", "v1alpha4", 1)}, 2, "does not serve this kind in cluster.x-k8s.io/v1alpha4"},
-		"a misspelled kind":              {[]string{workers, strings.Replace(servers, "KThrees", "Kthrees", 1)}, 2, "does not serve this kind"},
-		"a different namespace":          {[]string{servers, strings.Replace(workers, "{name:", "{namespace: x, name:", 1)}, 0, "in a different namespace"},
-		"a second cluster":               {[]string{workers, clusterManifest("d", "renamed"), renamed, deploymentManifest("d", "d", next)}, 0, "the control plane belongs to Cluster d"},
+		"everything, unchanged": {
+			[]string{cluster, servers, workers},
+			0,
+			"Cluster " + f.cluster.Namespace + "/c: no changes.\nNo machine would be replaced.\n",
+		},
+		"a change in the first file": {[]string{controlPlaneManifest("c-control-plane", next, ""), workers}, 1, "Machine m0 would be replaced"},
+		"a different controlPlaneRef": {
+			[]string{clusterManifest("c", "renamed"), renamed, workers},
+			2,
+			"The new control plane adopts the servers once c-control-plane is deleted",
+		},
+		"the same in v1beta1":     {[]string{inV1Beta1(clusterManifest("c", "renamed"))}, 2, "spec.controlPlaneRef would change"},
+		"a renamed control plane": {[]string{renamed, workers}, 2, "the name differs from the Cluster's existing control plane, c-control-plane"},
+		"renamed workers": {
+			[]string{servers, deploymentManifest("renamed", "c", next)},
+			2,
+			"the input omits these existing objects: MachineDeployment workers",
+		},
+		"additional workers":        {[]string{workers, deploymentManifest("more", "c", next)}, 0, "the object does not exist yet and would be created"},
+		"missing workers":           {[]string{servers}, 0, "Not compared: MachineDeployment workers: the object exists but is not in the input"},
+		"unchanged v1beta1 workers": {[]string{inV1Beta1(workers)}, 0, "/workers: no changes"},
+		"changed v1beta1 workers":   {[]string{inV1Beta1(deploymentManifest("workers", "c", next))}, 1, "Machine w0 would be replaced"},
+		"an unknown API version": {
+			[]string{servers, strings.Replace(workers, "v1beta2", "v1alpha4", 1)},
+			2,
+			"does not serve this kind in cluster.x-k8s.io/v1alpha4",
+		},
+		"a misspelled kind":     {[]string{workers, strings.Replace(servers, "KThrees", "Kthrees", 1)}, 2, "does not serve this kind"},
+		"a different namespace": {[]string{servers, strings.Replace(workers, "{name:", "{namespace: x, name:", 1)}, 0, "in a different namespace"},
+		"a second cluster": {
+			[]string{workers, clusterManifest("d", "renamed"), renamed, deploymentManifest("d", "d", next)},
+			0,
+			"the control plane belongs to Cluster d",
+		},
 		"a template alone":               {[]string{template}, 0, "affects only new machines"},
 		"a template with a server's key": {[]string{strings.Replace(template, "preK3sCommands: [a]", workerDropIn, 1)}, 0, "a K3s agent does not support"},
 		"a missing template":             {[]string{servers}, 0, "GenericInfrastructureMachineTemplate c does not exist"},
-		"a new topology":                 {[]string{servers, strings.Replace(cluster, "spec: {", "spec: {topology: {version: v1},", 1)}, 2, "the manifest adds spec.topology"},
-		"a changed Machine":              {[]string{"{apiVersion: cluster.x-k8s.io/v1beta2, kind: Machine, metadata: {name: w0}, spec: {clusterName: c, version: v2.0.0}}"}, 2, "Changed fields: spec.version"},
-		"a wrongly indented field":       {[]string{strings.Replace(cluster, "spec: {", "controlPlaneRef: {}, spec: {", 1)}, 2, `unknown field "controlPlaneRef"`},
-		"a setting that servers share":   {[]string{olderVersion}, 2, "the operator would reject the change"},
-		"the same in a drop-in file":     {[]string{withDropIn("disable-network-policy: true")}, 2, "serverConfig.disableNetworkPolicy (disable-network-policy) differs"},
-		"a drop-in file with defaults":   {[]string{withDropIn("cluster-domain: cluster.local")}, 0, "The compared objects would not replace any machine"},
-		"a drop-in file that replaces":   {[]string{withDropIn("tls-san: 5ec2e7")}, 1, "K3s ignores the name of the control plane endpoint"},
-		"a kustomization":                {[]string{servers, "{apiVersion: kustomize.config.k8s.io/v1beta1, kind: Kustomization}"}, 2, "kubectl kustomize"},
-		"a refused value":                {[]string{controlPlaneManifest("c-control-plane", envtest.Version, refusedFile)}, 2, "files[0].encoding: Unsupported value"},
+		"a new topology": {
+			[]string{servers, strings.Replace(cluster, "spec: {", "spec: {topology: {version: v1},", 1)},
+			2,
+			"the manifest adds spec.topology",
+		},
+		"a changed Machine": {
+			[]string{"{apiVersion: cluster.x-k8s.io/v1beta2, kind: Machine, metadata: {name: w0}, spec: {clusterName: c, version: v2.0.0}}"},
+			2,
+			"Changed fields: spec.version",
+		},
+		"a wrongly indented field":     {[]string{strings.Replace(cluster, "spec: {", "controlPlaneRef: {}, spec: {", 1)}, 2, `unknown field "controlPlaneRef"`},
+		"a setting that servers share": {[]string{olderVersion}, 2, "the operator would reject the change"},
+		"the same in a drop-in file": {
+			[]string{withDropIn("disable-network-policy: true")},
+			2,
+			"serverConfig.disableNetworkPolicy (disable-network-policy) differs",
+		},
+		"a drop-in file with defaults": {[]string{withDropIn("cluster-domain: cluster.local")}, 0, "The compared objects would not replace any machine"},
+		"a drop-in file that replaces": {[]string{withDropIn("tls-san: 5ec2e7")}, 1, "K3s ignores the name of the control plane endpoint"},
+		"a kustomization":              {[]string{servers, "{apiVersion: kustomize.config.k8s.io/v1beta1, kind: Kustomization}"}, 2, "kubectl kustomize"},
+		"a refused value": {
+			[]string{controlPlaneManifest("c-control-plane", envtest.Version, refusedFile)},
+			2,
+			"files[0].encoding: Unsupported value",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			args, directory := []string{"diff", "c"}, t.TempDir()

@@ -68,8 +68,11 @@ func TestDiff_ListsReplacedServers(t *testing.T) {
 		"the version":           {"v1.36.4+k3s1", "", "spec.version", "Version v1.36.3+k3s1, v1.36.4+k3s1 required"},
 		"new authorities":       {envtest.Version, "rollout: {rotateCAsAfter: " + now + "}", "spec.rollout", "spec.rollout.rotateCAsAfter requests a CA rotation"},
 		"new authorities later": {envtest.Version, "rollout: {rotateCAsAfter: 2999-01-01T00:00:00Z}", "spec.rollout", ""},
-		"a restore":             {envtest.Version, "restore: {snapshot: s, discardCurrentData: true, requestedAt: " + now + "}", "spec.restore", "spec.restore discards the data written since snapshot s"},
-		"a restore if needed":   {envtest.Version, "restore: {snapshot: s, requestedAt: " + now + "}", "spec.restore", ""},
+		"a restore": {
+			envtest.Version, "restore: {snapshot: s, discardCurrentData: true, requestedAt: " + now + "}",
+			"spec.restore", "spec.restore discards the data written since snapshot s",
+		},
+		"a restore if needed": {envtest.Version, "restore: {snapshot: s, requestedAt: " + now + "}", "spec.restore", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			printed, r := runJSON[diff](t, f, "diff", "c", "-f", changedFile(t, tc.version, tc.field))
@@ -200,12 +203,21 @@ func TestDiff_ReportsInvalidInput(t *testing.T) {
 		says string
 	}{
 		"a cluster of the same name in another namespace": {[]string{"c", "-f", elsewhere}, "does not contain KThreesControlPlane c-control-plane"},
-		"a field that doesn't exist":                      {[]string{"c", "-f", changedFile(t, envtest.Version, "kthreesConfigSpec: {serverConfig: {tlsSans: [a]}}")}, `unknown field "spec.kthreesConfigSpec.serverConfig.tlsSans"`},
-		"a value that is refused":                         {[]string{"c", "-f", changedFile(t, envtest.Version, "replicas: 2")}, "odd"},
-		"a value of another type":                         {[]string{"c", "-f", changedFile(t, envtest.Version, "kthreesConfigSpec: {serverConfig: {extraConfig: {debug: loud}}}")}, "the value of debug must be true or false"},
-		"no file":                                         {[]string{"c"}, "-f is missing"},
-		"another file":                                    {[]string{"c", "-f", os.DevNull}, os.DevNull + " does not contain KThreesControlPlane c-control-plane or any MachineDeployment of Cluster " + f.cluster.Namespace + "/c"},
-		"a topology":                                      {[]string{"topology", "-f", os.DevNull}, "a test cluster of the same ClusterClass"},
+		"a field that doesn't exist": {
+			[]string{"c", "-f", changedFile(t, envtest.Version, "kthreesConfigSpec: {serverConfig: {tlsSans: [a]}}")},
+			`unknown field "spec.kthreesConfigSpec.serverConfig.tlsSans"`,
+		},
+		"a value that is refused": {[]string{"c", "-f", changedFile(t, envtest.Version, "replicas: 2")}, "odd"},
+		"a value of another type": {
+			[]string{"c", "-f", changedFile(t, envtest.Version, "kthreesConfigSpec: {serverConfig: {extraConfig: {debug: loud}}}")},
+			"the value of debug must be true or false",
+		},
+		"no file": {[]string{"c"}, "-f is missing"},
+		"another file": {
+			[]string{"c", "-f", os.DevNull},
+			os.DevNull + " does not contain KThreesControlPlane c-control-plane or any MachineDeployment of Cluster " + f.cluster.Namespace + "/c",
+		},
+		"a topology": {[]string{"topology", "-f", os.DevNull}, "a test cluster of the same ClusterClass"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := f.run(t, append([]string{"diff"}, tc.args...)...)

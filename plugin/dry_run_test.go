@@ -28,7 +28,10 @@ func TestDryRun_PrintsTheChangeWithoutMakingIt(t *testing.T) {
 	f.createSecrets(t)
 	f.recordSnapshot(t)
 	managed := map[string]string{clusterv1.ClusterTopologyOwnedLabel: "", clusterv1.ClusterTopologyMachineDeploymentNameLabel: "managed"}
-	objects := []client.Object{f.cluster, f.controlPlane, f.machineDeployment(t, "managed", managed), f.machineDeployment(t, "w", nil), f.machineDeployment(t, "paused", nil)}
+	objects := []client.Object{
+		f.cluster, f.controlPlane,
+		f.machineDeployment(t, "managed", managed), f.machineDeployment(t, "w", nil), f.machineDeployment(t, "paused", nil),
+	}
 	require.Zero(t, f.run(t, "rollout", "pause", "md/paused").code)
 	versions := func() (all []string) {
 		for _, object := range objects {
@@ -61,7 +64,8 @@ func TestDryRun_PrintsTheChangeWithoutMakingIt(t *testing.T) {
 
 func TestDryRun_FailsIfTheManagementClusterWouldRejectTheChange(t *testing.T) {
 	t.Parallel()
-	reader := newFixture(t).limited(t, rbacv1.PolicyRule{APIGroups: []string{"*"}, Resources: []string{"clusters", "kthreescontrolplanes", "machines"}, Verbs: []string{"get", "list"}})
+	readOnly := rbacv1.PolicyRule{APIGroups: []string{"*"}, Resources: []string{"clusters", "kthreescontrolplanes", "machines"}, Verbs: []string{"get", "list"}}
+	reader := newFixture(t).limited(t, readOnly)
 	for _, line := range []string{"rollout restart c", "certificates rotate c", "restore c --from s"} {
 		r := reader.run(t, strings.Fields(line+" --dry-run")...)
 		assert.Equal(t, 2, r.code, line)

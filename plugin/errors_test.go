@@ -32,7 +32,10 @@ func TestErrors_StateCauseAndAction(t *testing.T) {
 		"half a cluster":        {[]string{"status", "half"}, []string{"KThreesControlPlane half-control-plane does not exist", "backup --restore"}},
 		"token of nobody":       {[]string{"token", "verify", "nobody"}, []string{"there is no Cluster nobody in namespace " + f.cluster.Namespace, "-n"}},
 		"other kind's token":    {[]string{"token", "verify", "kubeadm"}, []string{"Cluster " + f.cluster.Namespace + "/kubeadm", "KubeadmControlPlane"}},
-		"no Cluster":            {[]string{"status", "k3cp/orphan-control-plane"}, []string{"orphan-control-plane is not owned by a Cluster", "spec.controlPlaneRef"}},
+		"no Cluster": {
+			[]string{"status", "k3cp/orphan-control-plane"},
+			[]string{"orphan-control-plane is not owned by a Cluster", "spec.controlPlaneRef"},
+		},
 		"a MachineDeployment":   {[]string{"status", "machinedeployment/w"}, []string{"is not a control plane", "rollout commands"}},
 		"the Cluster's name":    {[]string{"rollout", "restart", "k3cp/c"}, []string{"use kthreescontrolplane/c-control-plane"}},
 		"only a kind":           {[]string{"rollout", "restart", "md"}, []string{"machinedeployment/NAME"}},

@@ -41,7 +41,9 @@ func hostCRD() *apiextensionsv1.CustomResourceDefinition {
 	crd := builder.GenericInfrastructureMachineCRD.DeepCopy()
 	crd.Name, crd.Labels = "baremetalhosts.metal3.io", map[string]string{clusterv1.ProviderNameLabel: "infrastructure-metal3"}
 	crd.Spec.Group = "metal3.io"
-	crd.Spec.Names = apiextensionsv1.CustomResourceDefinitionNames{Kind: "BareMetalHost", ListKind: "BareMetalHostList", Plural: "baremetalhosts", Singular: "baremetalhost"}
+	crd.Spec.Names = apiextensionsv1.CustomResourceDefinitionNames{
+		Kind: "BareMetalHost", ListKind: "BareMetalHostList", Plural: "baremetalhosts", Singular: "baremetalhost",
+	}
 	crd.Spec.Versions[0].Name = "v1alpha1"
 	return crd
 }
@@ -206,9 +208,10 @@ func (f *fixture) limited(t *testing.T, rules ...rbacv1.PolicyRule) *fixture {
 	})
 	require.Eventually(t, func() bool {
 		last := rules[len(rules)-1]
-		review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{User: user, ResourceAttributes: &authorizationv1.ResourceAttributes{
+		request := &authorizationv1.ResourceAttributes{
 			Namespace: f.cluster.Namespace, Group: last.APIGroups[0], Resource: last.Resources[0], Verb: last.Verbs[0],
-		}}}
+		}
+		review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{User: user, ResourceAttributes: request}}
 		return assert.NoError(t, env.Client.Create(context.Background(), review)) && review.Status.Allowed
 	}, time.Minute, 10*time.Millisecond)
 	config, err := clientcmd.Load(env.KubeConfig)

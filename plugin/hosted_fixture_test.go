@@ -127,7 +127,12 @@ func (f *fixture) withBackupKey(t *testing.T) *backupFixture {
 	identity, err := age.GenerateHybridIdentity()
 	require.NoError(t, err)
 	directory := t.TempDir()
-	b := &backupFixture{fixture: f, file: filepath.Join(directory, "c.age"), identity: filepath.Join(directory, "key.txt"), recipient: identity.Recipient().String()}
+	b := &backupFixture{
+		fixture:   f,
+		file:      filepath.Join(directory, "c.age"),
+		identity:  filepath.Join(directory, "key.txt"),
+		recipient: identity.Recipient().String(),
+	}
 	require.NoError(t, os.WriteFile(b.identity, []byte(identity.String()), 0o600))
 	return b
 }
@@ -144,6 +149,14 @@ func (f *fixture) withoutHostedKinds(t *testing.T) *fixture {
 		Subjects: []rbacv1.Subject{{APIGroup: rbacv1.GroupName, Kind: rbacv1.UserKind, Name: "limited"}},
 	})
 	return f.limited(t,
-		rbacv1.PolicyRule{APIGroups: []string{"", "cluster.x-k8s.io", "bootstrap.cluster.x-k8s.io", "infrastructure.cluster.x-k8s.io", "ipam.cluster.x-k8s.io", "metal3.io"}, Resources: all, Verbs: all},
-		rbacv1.PolicyRule{APIGroups: []string{controlplanev1.GroupVersion.Group}, Resources: []string{"kthreescontrolplanes", "kthreescontrolplanetemplates"}, Verbs: all})
+		rbacv1.PolicyRule{
+			APIGroups: []string{"", "cluster.x-k8s.io", "bootstrap.cluster.x-k8s.io", "infrastructure.cluster.x-k8s.io", "ipam.cluster.x-k8s.io", "metal3.io"},
+			Resources: all,
+			Verbs:     all,
+		},
+		rbacv1.PolicyRule{
+			APIGroups: []string{controlplanev1.GroupVersion.Group},
+			Resources: []string{"kthreescontrolplanes", "kthreescontrolplanetemplates"},
+			Verbs:     all,
+		})
 }

@@ -126,7 +126,9 @@ func TestHosted_RolloutStatusWaitsForOldPodsThatTheStatusDoesNotReport(t *testin
 
 	// Without permission to list Pods, the command relies on the status.
 	h.changeHosted(t, func(cp *controlplanev1.KThreesHostedControlPlane) { cp.Spec.Rollout.After = pod.CreationTimestamp })
-	limited := h.limited(t, rbacv1.PolicyRule{APIGroups: []string{clusterv1.GroupVersion.Group, controlplanev1.GroupVersion.Group}, Resources: []string{"*"}, Verbs: []string{"get"}})
+	groups := []string{clusterv1.GroupVersion.Group, controlplanev1.GroupVersion.Group}
+	readOnly := rbacv1.PolicyRule{APIGroups: groups, Resources: []string{"*"}, Verbs: []string{"get"}}
+	limited := h.limited(t, readOnly)
 	waits := func(want string) {
 		t.Helper()
 		r := limited.run(t, "rollout", "status", "c", "--watch=false")

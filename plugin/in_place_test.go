@@ -56,7 +56,9 @@ func (f *fixture) reportUpdate(t *testing.T, reason string, rollingOut metav1.Co
 	case controlplanev1.UpdateOverdueReason:
 		status = metav1.ConditionUnknown
 	}
-	conditions.Set(f.controlPlane, metav1.Condition{Type: controlplanev1.UpdatingInPlaceCondition, Status: status, Reason: reason, Message: "because of " + reason})
+	conditions.Set(f.controlPlane, metav1.Condition{
+		Type: controlplanev1.UpdatingInPlaceCondition, Status: status, Reason: reason, Message: "because of " + reason,
+	})
 	conditions.Set(f.controlPlane, metav1.Condition{Type: controlplanev1.RollingOutCondition, Status: rollingOut, Reason: "Test"})
 	f.controlPlane.Status.ObservedGeneration = f.controlPlane.Generation
 	require.NoError(t, env.Client.Status().Update(t.Context(), f.controlPlane))

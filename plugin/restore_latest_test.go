@@ -61,7 +61,10 @@ func TestRestore_LeavesLatestToTheOperatorIfNoneIsRecorded(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.changeControlPlane(t, func(cp *controlplanev1.KThreesControlPlane) {
-		cp.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.S3 = bootstrapv1.SnapshotS3Spec{Bucket: "bucket", Secret: bootstrapv1.SecretReference{Name: "unreadable"}}
+		cp.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.S3 = bootstrapv1.SnapshotS3Spec{
+			Bucket: "bucket",
+			Secret: bootstrapv1.SecretReference{Name: "unreadable"},
+		}
 	})
 	require.Contains(t, f.run(t, "restore", "c", "--from", "latest").err, "the newest snapshot that the operator finds (this computer cannot check: ")
 	f.runWatched(t, "Waiting for the operator", func(interrupt context.CancelFunc) { interrupt() }, "restore", "c", "--from", "latest", "--yes")

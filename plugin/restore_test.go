@@ -90,7 +90,8 @@ func TestRestore_WithSelectorRestoresOnlyUnavailableClusters(t *testing.T) {
 	require.NoError(t, env.Client.Update(context.Background(), booting.controlPlane))
 	underWay := lost["under-way"]
 	underWay.recordSnapshot(t)
-	underWay.controlPlane.Spec.Restore = controlplanev1.RestoreSpec{Snapshot: "chosen", RequestedAt: metav1.NewTime(time.Now().Add(-time.Hour).Truncate(time.Second))}
+	anHourAgo := metav1.NewTime(time.Now().Add(-time.Hour).Truncate(time.Second))
+	underWay.controlPlane.Spec.Restore = controlplanev1.RestoreSpec{Snapshot: "chosen", RequestedAt: anHourAgo}
 	require.NoError(t, env.Client.Update(context.Background(), underWay.controlPlane))
 	underWay.report(t, controlplanev1.RestoringReason, "waits")
 	requestedAt := underWay.controlPlane.Spec.Restore.RequestedAt
@@ -139,7 +140,8 @@ func (f *fixture) another(t *testing.T, name string) *fixture {
 // recordSnapshot records an S3 snapshot on the control plane.
 func (f *fixture) recordSnapshot(t *testing.T) {
 	t.Helper()
-	metav1.SetMetaDataAnnotation(&f.controlPlane.ObjectMeta, controlplanev1.SnapshotsAnnotation, `[{"name":"snapshot","created":"2026-01-02T03:04:05Z","location":"s3://bucket/snapshot"}]`)
+	const listed = `[{"name":"snapshot","created":"2026-01-02T03:04:05Z","location":"s3://bucket/snapshot"}]`
+	metav1.SetMetaDataAnnotation(&f.controlPlane.ObjectMeta, controlplanev1.SnapshotsAnnotation, listed)
 	require.NoError(t, env.Client.Update(context.Background(), f.controlPlane))
 }
 

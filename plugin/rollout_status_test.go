@@ -89,7 +89,8 @@ func TestRolloutStatus_EndsWhenTheObjectIsDeleted(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	d := f.machineDeployment(t, "w", nil)
-	r := f.runWatched(t, "Waiting for", func(context.CancelFunc) { assert.NoError(t, env.Client.Delete(t.Context(), d)) }, "rollout", "status", "md/w", "-o", "json")
+	deleteWorkers := func(context.CancelFunc) { assert.NoError(t, env.Client.Delete(t.Context(), d)) }
+	r := f.runWatched(t, "Waiting for", deleteWorkers, "rollout", "status", "md/w", "-o", "json")
 	assert.Equal(t, 2, r.code)
 	assert.Contains(t, r.err, "Error: there is no MachineDeployment w")
 }

@@ -81,7 +81,8 @@ func TestRestart_WithAnOlderClassPatchesTheControlPlane(t *testing.T) {
 			older.SetKind(controlplanev1.KThreesControlPlaneKind)
 			older.SetNamespace(f.controlPlane.Namespace)
 			older.SetName(f.controlPlane.Name)
-			require.NoError(t, env.Client.Apply(context.Background(), client.ApplyConfigurationFromUnstructured(older), client.FieldOwner("capi-topology"), client.ForceOwnership))
+			applied := client.ApplyConfigurationFromUnstructured(older)
+			require.NoError(t, env.Client.Apply(context.Background(), applied, client.FieldOwner("capi-topology"), client.ForceOwnership))
 
 			require.Zero(t, f.run(t, "rollout", "restart", "c").code)
 			env.Refresh(t, f.controlPlane)

@@ -64,7 +64,10 @@ func TestRestart_WritesToTheTopologyOnlyIfItSetsRolloutAfter(t *testing.T) {
 		c.Spec.Topology.Workers.MachineDeployments[1].Rollout.After = metav1.NewTime(time.Now().Add(-time.Hour))
 	})
 	managed := func(name string) *clusterv1.MachineDeployment {
-		return f.machineDeployment(t, "c-"+name, map[string]string{clusterv1.ClusterTopologyOwnedLabel: "", clusterv1.ClusterTopologyMachineDeploymentNameLabel: name})
+		return f.machineDeployment(t, "c-"+name, map[string]string{
+			clusterv1.ClusterTopologyOwnedLabel:                 "",
+			clusterv1.ClusterTopologyMachineDeploymentNameLabel: name,
+		})
 	}
 	unset, set := managed("unset"), managed("set")
 	r := f.run(t, "rollout", "restart", "md", unset.Name, set.Name)

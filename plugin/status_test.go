@@ -225,7 +225,9 @@ func TestStatus_WritesNothing(t *testing.T) {
 func TestStatus_NeedsNoAccessToSecrets(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
-	reader := f.limited(t, rbacv1.PolicyRule{APIGroups: []string{clusterv1.GroupVersion.Group, controlplanev1.GroupVersion.Group}, Resources: []string{"*"}, Verbs: []string{"get", "list"}})
+	groups := []string{clusterv1.GroupVersion.Group, controlplanev1.GroupVersion.Group}
+	readOnly := rbacv1.PolicyRule{APIGroups: groups, Resources: []string{"*"}, Verbs: []string{"get", "list"}}
+	reader := f.limited(t, readOnly)
 	r := reader.run(t, "status", "c")
 	assert.Zero(t, r.code, r.err)
 	assert.Regexp(t, `c-token +unknown +- +-\n`, r.out)

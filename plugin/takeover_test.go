@@ -52,8 +52,13 @@ func TestTakeoverPlan_ReportsTheOperatorsActions(t *testing.T) {
 		servers  int
 		says     string
 	}{
-		"a template that is gone": {change: func(_, _, _ map[string]any, _ *clusterv1.Machine) {}, template: "gone", servers: 1, says: "KThreesConfigTemplate gone does not exist"},
-		"in good order":           {change: func(_, _, _ map[string]any, _ *clusterv1.Machine) {}, servers: 1},
+		"a template that is gone": {
+			change:   func(_, _, _ map[string]any, _ *clusterv1.Machine) {},
+			template: "gone",
+			servers:  1,
+			says:     "KThreesConfigTemplate gone does not exist",
+		},
+		"in good order": {change: func(_, _, _ map[string]any, _ *clusterv1.Machine) {}, servers: 1},
 		"defaults written out": {change: func(_, config, _ map[string]any, _ *clusterv1.Machine) {
 			config["version"], config["serverConfig"] = version, map[string]any{"disableCloudController": true, "cloudProviderName": "external"}
 		}, servers: 1},

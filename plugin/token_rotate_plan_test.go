@@ -146,7 +146,13 @@ func TestTokenRotateDryRun_WarnsAboutWhatItCannotCheck(t *testing.T) {
 	limited := f.limited(t, rbacv1.PolicyRule{APIGroups: []string{"*"}, Resources: []string{"clusters", "kthreescontrolplanes"}, Verbs: []string{"get"}})
 	plan, r := runJSON[rotationPlan](t, limited, "token", "rotate", "c", "--dry-run")
 	assert.Zero(t, r.code, r.out)
-	for _, warning := range []string{"The servers were not checked", "Secret c-token was not checked", "TokenRotation was not checked", "kustomize-controller manages"} {
+	warnings := []string{
+		"The servers were not checked",
+		"Secret c-token was not checked",
+		"TokenRotation was not checked",
+		"kustomize-controller manages",
+	}
+	for _, warning := range warnings {
 		assert.Contains(t, strings.Join(plan.Warnings, "\n"), warning)
 	}
 }

@@ -88,7 +88,8 @@ func (f *fixture) applySpec(t *testing.T, manager, apiVersion string, spec map[s
 	object.SetKind(controlplanev1.KThreesControlPlaneKind)
 	object.SetNamespace(f.controlPlane.Namespace)
 	object.SetName(f.controlPlane.Name)
-	require.NoError(t, env.Client.Apply(context.Background(), client.ApplyConfigurationFromUnstructured(object), client.FieldOwner(manager), client.ForceOwnership))
+	applied := client.ApplyConfigurationFromUnstructured(object)
+	require.NoError(t, env.Client.Apply(context.Background(), applied, client.FieldOwner(manager), client.ForceOwnership))
 }
 
 func (f *fixture) keeper() clustersecret.Keeper {

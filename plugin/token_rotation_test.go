@@ -106,7 +106,8 @@ func TestDiff_DescribesAChangedRotationRequest(t *testing.T) {
 		return r.out
 	}
 	due := ago(time.Minute)
-	assert.Contains(t, diff(due.UTC().Format(time.RFC3339)), "requests a token rotation. K3s would restart on one server at a time, and the rotation would replace no machine")
+	assert.Contains(t, diff(due.UTC().Format(time.RFC3339)), "requests a token rotation. "+
+		"K3s would restart on one server at a time, and the rotation would replace no machine")
 	assert.Contains(t, diff("2999-01-01T00:00:00Z"), "schedules a token rotation for 2999-01-01T00:00:00Z. K3s would restart")
 	assert.Contains(t, diff("2020-01-01T00:00:00Z"), "requests no token rotation")
 

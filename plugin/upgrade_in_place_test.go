@@ -34,9 +34,19 @@ func TestUpgrade_DryRunChecksAnInPlaceCluster(t *testing.T) {
 		rollingOut metav1.ConditionStatus
 		row        string
 	}{
-		"one server":               {inPlace, "NotUpdating", no, "Pending +The server is updated in place. The Kubernetes API is unavailable"},
-		"three servers":            {func(cp *controlPlane) { cp.Spec.Replicas = new(int32(3)) }, "NotUpdating", no, "Pending +The servers are updated in place, one at a time\n"},
-		"air-gapped":               {airGapped, "NotUpdating", no, "Refused +servers with install.airGapped cannot be upgraded in place. A replacement erases .*fallback"},
+		"one server": {inPlace, "NotUpdating", no, "Pending +The server is updated in place. The Kubernetes API is unavailable"},
+		"three servers": {
+			func(cp *controlPlane) { cp.Spec.Replicas = new(int32(3)) },
+			"NotUpdating",
+			no,
+			"Pending +The servers are updated in place, one at a time\n",
+		},
+		"air-gapped": {
+			airGapped,
+			"NotUpdating",
+			no,
+			"Refused +servers with install.airGapped cannot be upgraded in place. A replacement erases .*fallback",
+		},
 		"air-gapped with fallback": {func(cp *controlPlane) { airGapped(cp); withFallback(cp) }, "NotUpdating", no, "Pending +-\n"},
 		"a change is blocked":      {inPlace, "ReplacementRequired", yes, "Refused +ReplacementRequired: because of"},
 		"an earlier rollback":      {inPlace, "RolledBack", yes, "Pending +The server is updated"},

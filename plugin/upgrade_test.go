@@ -285,7 +285,11 @@ func TestUpgrade_DryRunListsWhatWouldHappen(t *testing.T) {
 		"next": "Pending", "done": "UpToDate", "two-steps": "Refused", "newer": "Refused", "etcd": "Refused", "paused": "Refused", "down": "Refused",
 	}, result.states())
 	for name, says := range map[string]string{
-		"two-steps": "one minor version at a time", "newer": "cannot be downgraded", "etcd": "upgrade to v1.33.7+k3s3 first", "paused": "paused", "down": "is not available",
+		"two-steps": "one minor version at a time",
+		"newer":     "cannot be downgraded",
+		"etcd":      "upgrade to v1.33.7+k3s3 first",
+		"paused":    "paused",
+		"down":      "is not available",
 	} {
 		assert.Contains(t, result.message(name), says)
 	}

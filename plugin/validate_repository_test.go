@@ -54,9 +54,10 @@ func TestValidate_AcceptsARepositoryButNoBrokenManifest(t *testing.T) {
 
 func TestValidate_AcceptsAWholeNumberWithAFraction(t *testing.T) {
 	t.Parallel()
+	const machineTemplate = `{"spec": {"infrastructureRef": {"apiGroup": "a", "kind": "A", "name": "a"}}}`
 	withReplicas := func(replicas string) string {
 		return writeManifests(t, `{"apiVersion": "controlplane.cluster.x-k8s.io/v1beta4", "kind": "KThreesControlPlane", "metadata": {"name": "a"},
-			"spec": {"replicas": `+replicas+`, "version": "`+newer+`", "machineTemplate": {"spec": {"infrastructureRef": {"apiGroup": "a", "kind": "A", "name": "a"}}}}}`)
+			"spec": {"replicas": `+replicas+`, "version": "`+newer+`", "machineTemplate": `+machineTemplate+`}}`)
 	}
 	requireFindings(t, withReplicas("3.0"))
 	assert.Equal(t, 1, runValidate(t, "-f", withReplicas("3.5")).code)

@@ -112,7 +112,8 @@ func TestValidate_ChecksEachKindWithTheValuesInTheInput(t *testing.T) {
 		pause  = "agentConfig: {kubeletArgs: [pod-infra-container-image=hunter2]}"
 		secret = "apiVersion: v1\nkind: Secret\nmetadata: {name: s}\nstringData: {k: 'debug: hunter2'}"
 	)
-	deployment := document("MachineDeployment", "clusterName: a, template: {spec: {version: "+newer+", bootstrap: {configRef: {kind: KThreesConfigTemplate, name: a}}}}")
+	deployment := document("MachineDeployment", "clusterName: a, template: {spec: {version: "+newer+", "+
+		"bootstrap: {configRef: {kind: KThreesConfigTemplate, name: a}}}}")
 	dropIn := document("KThreesConfig", "files: [{path: /etc/rancher/k3s/config.yaml.d/a.yaml, contentFrom: {secret: {name: s, key: k}}}]")
 	hosted := func(spec string) string { return document("KThreesHostedControlPlane", "version: "+newer+", "+spec) }
 	cluster := document("Cluster", "controlPlaneRef: {kind: KThreesHostedControlPlane, name: a}, clusterNetwork: {services: {cidrBlocks: [10.96.0.0/16]}}")
@@ -130,7 +131,8 @@ func TestValidate_ChecksEachKindWithTheValuesInTheInput(t *testing.T) {
 			"Error spec.template.spec.agentConfig.kubeletArgs", "",
 		},
 		"machine names": {
-			[]string{document("KThreesControlPlaneTemplate", "machineNaming: {template: '{{ .a }}{{ .random }}'}")}, "Error spec.template.spec.machineNaming.template", "",
+			[]string{document("KThreesControlPlaneTemplate", "machineNaming: {template: '{{ .a }}{{ .random }}'}")},
+			"Error spec.template.spec.machineNaming.template", "",
 		},
 		"unknown worker key": {[]string{document("KThreesConfig", "agentConfig: {extraConfig: {snapshoter: a}}")}, "Error spec.agentConfig.extraConfig", ""},
 
@@ -146,10 +148,14 @@ func TestValidate_ChecksEachKindWithTheValuesInTheInput(t *testing.T) {
 		"Secret":           {[]string{dropIn, secret}, "Error spec.files.*debug must be true or false", ""},
 
 		"registries in a Secret": {
-			[]string{document("KThreesConfig", "agentConfig: {registries: {contentFrom: {secret: {name: s, key: k}}}}"), secret}, "Warning .*unknown or repeated key", "",
+			[]string{document("KThreesConfig", "agentConfig: {registries: {contentFrom: {secret: {name: s, key: k}}}}"), secret},
+			"Warning .*unknown or repeated key", "",
 		},
 		"hosted document in a Secret": {
-			[]string{hosted("serverConfig: {kubeAPIServerArg: [authentication-config=/config/files/a]}, files: [{name: a, contentFrom: {secret: {name: s, key: k}}}]"), secret},
+			[]string{
+				hosted("serverConfig: {kubeAPIServerArg: [authentication-config=/config/files/a]}, files: [{name: a, contentFrom: {secret: {name: s, key: k}}}]"),
+				secret,
+			},
 			"Error spec.files.*AuthenticationConfiguration", "",
 		},
 		"one ID for several workers": {

@@ -33,11 +33,16 @@ func TestReplacement_SaysThatItWaitsForTheLocalVolumes(t *testing.T) {
 	f, upgraded := fleet.fixture, &fixture{cluster: fleet.members["c1"].cluster, controlPlane: fleet.members["c1"].controlPlane}
 	env.Create(t, envtest.Config(f.server(t, "m0", nil)), envtest.Config(upgraded.server(t, "m1", nil)))
 	volumes = append(volumes, volume("orders", "m1-node"))
-	kubeconfig := map[string]string{"value": `{current-context: a, contexts: [{name: a, context: {cluster: a}}], clusters: [{name: a, cluster: {server: "` + workload.URL + `"}}]}`}
+	kubeconfigYAML := `{current-context: a, contexts: [{name: a, context: {cluster: a}}], clusters: [{name: a, cluster: {server: "` + workload.URL + `"}}]}`
+	kubeconfig := map[string]string{"value": kubeconfigYAML}
 	env.Create(t, envtest.Secret(f.cluster, "c-kubeconfig", kubeconfig), envtest.Secret(upgraded.cluster, "c1-kubeconfig", kubeconfig))
 
 	assert.NotContains(t, f.run(t, "diff", "c", "-f", changedFile(t, envtest.Version, "")).out, "volume")
-	for _, want := range []string{"will wait, because it has the local volumes of the claims shop/orders. To accept their loss, run: kubectl annotate machine m", "could not be listed"} {
+	wanted := []string{
+		"will wait, because it has the local volumes of the claims shop/orders. To accept their loss, run: kubectl annotate machine m",
+		"could not be listed",
+	}
+	for _, want := range wanted {
 		for command, code := range map[string]int{
 			"diff c -f " + changedFile(t, "v1.36.4+k3s1", ""): 1,
 			"rollout restart c":                           0,

@@ -27,7 +27,12 @@ func read(t *testing.T, snapshot string) *Content {
 func TestVerify_AcceptsOnlyACompleteSnapshot(t *testing.T) {
 	t.Parallel()
 	snapshot := snapshotfile.Save(t, false)
-	for _, reader := range []io.Reader{strings.NewReader(snapshot), iotest.OneByteReader(strings.NewReader(snapshot)), iotest.DataErrReader(strings.NewReader(snapshot))} {
+	readers := []io.Reader{
+		strings.NewReader(snapshot),
+		iotest.OneByteReader(strings.NewReader(snapshot)),
+		iotest.DataErrReader(strings.NewReader(snapshot)),
+	}
+	for _, reader := range readers {
 		size, err := Verify(reader)
 		require.NoError(t, err)
 		assert.Len(t, snapshot, int(size))

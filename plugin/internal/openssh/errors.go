@@ -52,7 +52,8 @@ func (l Login) explain(printed string, timedOut, hasPrompted bool) *Error {
 		return &Error{infrav1.UnreachableReason, fmt.Sprintf("ssh did not log in within %s%s. %s", batchTimeout, said, advice), true}
 	case refusedByHost.MatchString(printed):
 	case networkFailure.MatchString(printed), closedEarly.MatchString(printed) && !l.UsesJump:
-		return &Error{infrav1.UnreachableReason, fmt.Sprintf("Failed to connect%s. Check that the host is running, and that this command logs in: %s", said, command), false}
+		message := fmt.Sprintf("Failed to connect%s. Check that the host is running, and that this command logs in: %s", said, command)
+		return &Error{infrav1.UnreachableReason, message, false}
 	case closedEarly.MatchString(printed):
 		return &Error{infrav1.UnreachableReason, fmt.Sprintf("The jump host or the ProxyCommand has failed%s. %s", said, advice), true}
 	case strings.Contains(printed, "Host key verification failed"):

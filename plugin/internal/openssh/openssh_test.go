@@ -120,10 +120,15 @@ func TestConnect_NamesTheCauseOfAFailure(t *testing.T) {
 		reason, text string
 		needsUser    bool
 	}{
-		"a refused key":           {[]string{"IdentityFile $HOME/none"}, infrav1.LoginFailedReason, "Permission denied", true},
-		"a closed port":           {[]string{"Port " + closedPort(t)}, infrav1.UnreachableReason, "Connection refused", false},
-		"a jump host's refusal":   {[]string{"Host pi1", "ProxyJump other@jump", jumpHost}, infrav1.UnreachableReason, "The jump host", true},
-		"an unknown jump host":    {[]string{"Host pi1", "ProxyJump jump", "Host jump", "UserKnownHostsFile /dev/null"}, infrav1.UnreachableReason, "The jump host", true},
+		"a refused key":         {[]string{"IdentityFile $HOME/none"}, infrav1.LoginFailedReason, "Permission denied", true},
+		"a closed port":         {[]string{"Port " + closedPort(t)}, infrav1.UnreachableReason, "Connection refused", false},
+		"a jump host's refusal": {[]string{"Host pi1", "ProxyJump other@jump", jumpHost}, infrav1.UnreachableReason, "The jump host", true},
+		"an unknown jump host": {
+			[]string{"Host pi1", "ProxyJump jump", "Host jump", "UserKnownHostsFile /dev/null"},
+			infrav1.UnreachableReason,
+			"The jump host",
+			true,
+		},
 		"a closed port beyond it": {[]string{"Host pi1", "ProxyJump jump", "Port " + closedPort(t), jumpHost}, infrav1.UnreachableReason, "refused", false},
 	} {
 		t.Run(name, func(t *testing.T) {

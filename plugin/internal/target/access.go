@@ -195,7 +195,8 @@ func (m *Management) Read(ctx context.Context, kind string, key client.ObjectKey
 		// missing object.
 		return fmt.Errorf("reading %s %s: %s", kind, key, err.Error())
 	case apierrors.IsNotFound(err) && isKind && kind == KindCluster.Name:
-		return notFound("there is no Cluster %s in namespace %s. If you meant a resource kind, add the object's name, as in %s", key.Name, key.Namespace, Reference{named, "NAME"})
+		return notFound("there is no Cluster %s in namespace %s. "+
+			"If you meant a resource kind, add the object's name, as in %s", key.Name, key.Namespace, Reference{named, "NAME"})
 	case apierrors.IsNotFound(err):
 		return notFound("there is no %s %s in namespace %s: choose a different namespace with -n, or list the objects with %s",
 			kind, key.Name, key.Namespace, m.Kubectl("get", strings.ToLower(kind)+"s", "-A"))

@@ -67,12 +67,13 @@ func (s *Scope) ByCluster(ctx context.Context, key client.ObjectKey) error {
 	case !ref.IsDefined():
 		return UnlinkedError{fmt.Errorf("there is no control plane in Cluster %s: its spec.controlPlaneRef is not set", key)}
 	case !controlplanev1.IsK3sControlPlane(ref):
-		return fmt.Errorf("the control plane of Cluster %s is %s %s; this plugin supports only KThreesControlPlane and KThreesHostedControlPlane", key, ref.Kind, ref.Name)
+		return fmt.Errorf("the control plane of Cluster %s is %s %s; "+
+			"this plugin supports only KThreesControlPlane and KThreesHostedControlPlane", key, ref.Kind, ref.Name)
 	}
 	err := s.ReadControlPlane(ctx, key.Namespace, ControlPlaneOf(s.Cluster))
 	if apierrors.IsNotFound(err) && !meta.IsNoMatchError(err) {
-		return notFound("the control plane of Cluster %s is missing: %s %s does not exist. Pause the Cluster, then restore the control plane with clusterctl k3s backup --restore FILE or from Git",
-			key, ref.Kind, ref.Name)
+		return notFound("the control plane of Cluster %s is missing: %s %s does not exist. "+
+			"Pause the Cluster, then restore the control plane with clusterctl k3s backup --restore FILE or from Git", key, ref.Kind, ref.Name)
 	}
 	return err
 }
@@ -140,6 +141,6 @@ func (m *Management) explainMissingHostedAPI(k Kind, err error) error {
 	if k != KindHosted || !meta.IsNoMatchError(err) {
 		return err
 	}
-	return fmt.Errorf("the cluster at %s does not serve the kind %s: upgrade the K3s providers, or select a different cluster with --kubeconfig or --kubeconfig-context",
-		m.Host, k.Name)
+	return fmt.Errorf("the cluster at %s does not serve the kind %s: "+
+		"upgrade the K3s providers, or select a different cluster with --kubeconfig or --kubeconfig-context", m.Host, k.Name)
 }

@@ -55,7 +55,8 @@ func parseKinds(list string) ([]Kind, error) {
 	for word := range strings.SplitSeq(list, ",") {
 		switch k, found := FindKind(word); {
 		case !found:
-			return nil, fmt.Errorf("unknown kind %q: use cluster/NAME, kthreescontrolplane/NAME, kthreeshostedcontrolplane/NAME or, in rollout commands, machinedeployment/NAME", word)
+			return nil, fmt.Errorf("unknown kind %q: "+
+				"use cluster/NAME, kthreescontrolplane/NAME, kthreeshostedcontrolplane/NAME or, in rollout commands, machinedeployment/NAME", word)
 		case k == kindKubeadm:
 			return nil, fmt.Errorf("this plugin does not handle %s: use clusterctl alpha rollout", k.Name)
 		default:

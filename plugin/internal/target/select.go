@@ -38,7 +38,8 @@ func (a Access) FindClusters(ctx context.Context, selector labels.Selector, allN
 func (m *Management) ListClusters(ctx context.Context, selector labels.Selector) ([]clusterv1.Cluster, error) {
 	clusters := &clusterv1.ClusterList{}
 	if err := m.List(ctx, clusters, client.InNamespace(m.Namespace), client.MatchingLabelsSelector{Selector: selector}); meta.IsNoMatchError(err) {
-		return nil, fmt.Errorf("the cluster at %s does not have Cluster API 1.11 or newer (%w): select a different cluster with --kubeconfig or --kubeconfig-context, or upgrade Cluster API first", m.Host, err)
+		return nil, fmt.Errorf("the cluster at %s does not have Cluster API 1.11 or newer (%w): "+
+			"select a different cluster with --kubeconfig or --kubeconfig-context, or upgrade Cluster API first", m.Host, err)
 	} else if err != nil {
 		return nil, fmt.Errorf("listing the Clusters: %w", err)
 	}

@@ -145,7 +145,8 @@ func backUp(ctx context.Context, s *target.Scope, file string, key *backupKey, f
 	for _, secret := range append(keySecrets(s.Cluster.Name), s.ControlPlane.ExtraSecrets(s.Cluster.Name)...) {
 		// Require every Secret except the one for the root CA that signs the other CAs. A cluster with user-supplied CAs does not
 		// have that Secret.
-		if secret != certs.Root.SecretName(s.Cluster.Name) && !slices.ContainsFunc(objects, func(o unstructured.Unstructured) bool { return nameOf(&o) == "Secret/"+secret }) {
+		isThisSecret := func(o unstructured.Unstructured) bool { return nameOf(&o) == "Secret/"+secret }
+		if secret != certs.Root.SecretName(s.Cluster.Name) && !slices.ContainsFunc(objects, isThisSecret) {
 			return nil, fmt.Errorf("nothing was backed up: Secret %s is missing, and the cluster cannot be restored without it. The operator restores the Secret "+
 				"unless the control plane is paused. For details, run: %s", secret, s.Command("status"))
 		}

@@ -53,7 +53,8 @@ func checkHostedBackup(objects []unstructured.Unstructured) error {
 		return err
 	}
 	if _, err := initializedRecord(hosted); err != nil {
-		return fmt.Errorf("nothing was backed up: a restore of %s %s could start an empty cluster, because %w", target.KindHosted.Name, hosted.Fields().Meta.Name, err)
+		return fmt.Errorf("nothing was backed up: a restore of %s %s could start an empty cluster, because %w",
+			target.KindHosted.Name, hosted.Fields().Meta.Name, err)
 	}
 	return nil
 }
@@ -63,7 +64,8 @@ func checkHostedBackup(objects []unstructured.Unstructured) error {
 func checkHostedRestore(ctx context.Context, m *target.Management, hosted target.ControlPlane) error {
 	saved := hosted.Fields().Meta
 	refuse := func(where string, err error) error {
-		return fmt.Errorf("nothing was restored: %s %s %s could start an empty cluster that the workers trust, because %w", target.KindHosted.Name, saved.Name, where, err)
+		return fmt.Errorf("nothing was restored: %s %s %s could start an empty cluster that the workers trust, because %w",
+			target.KindHosted.Name, saved.Name, where, err)
 	}
 	record, err := initializedRecord(hosted)
 	if err != nil {

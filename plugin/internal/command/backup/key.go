@@ -200,7 +200,8 @@ func (k *backupKey) unlockWithPassphrase(ctx context.Context, file *backupfile.F
 			return err
 		}
 	}
-	return errors.New("the passphrase is wrong. If the backup was created with --passphrase-file by v0.6.0 or earlier, use the original passphrase file without editing it")
+	return errors.New("the passphrase is wrong. If the backup was created with --passphrase-file by v0.6.0 or earlier, " +
+		"use the original passphrase file without editing it")
 }
 
 // passphrase returns the contents of --passphrase-file. Without that flag, it reads the passphrase from the terminal once per

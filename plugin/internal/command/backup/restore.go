@@ -75,7 +75,8 @@ func checkIndex(file string, index []unstructured.Unstructured, namespace string
 	for i := range index {
 		// Reject objects in other namespaces. An attacker with write access to the backup storage could have added them.
 		if object := &index[i]; object.GetNamespace() != b.Namespace {
-			return nil, fmt.Errorf("nothing was restored: %s is outside namespace %s of Cluster %s. This plugin never writes such a backup, so the file may have been tampered with",
+			return nil, fmt.Errorf("nothing was restored: %s is outside namespace %s of Cluster %s. "+
+				"This plugin never writes such a backup, so the file may have been tampered with",
 				nameOf(object), b.Namespace, b.Cluster)
 		}
 	}
@@ -183,7 +184,8 @@ func (b *backup) compareObject(ctx context.Context, m *target.Management, object
 	case apierrors.IsNotFound(err):
 		return nil
 	case meta.IsNoMatchError(err):
-		return fmt.Errorf("the management cluster at %s has no CRD for %s (%w): first run clusterctl init with the providers of the original management cluster", m.Host, nameOf(object), err)
+		return fmt.Errorf("the management cluster at %s has no CRD for %s (%w): "+
+			"first run clusterctl init with the providers of the original management cluster", m.Host, nameOf(object), err)
 	case err != nil:
 		return fmt.Errorf("reading %s: %w", nameOf(object), err)
 	case existing.GetDeletionTimestamp() != nil:

@@ -50,8 +50,8 @@ func consistentObjects(ctx context.Context, s *target.Scope) ([]unstructured.Uns
 			return objects, nil
 		}
 	}
-	return nil, fmt.Errorf("nothing was backed up: a token rotation or an in-place update of Cluster %s advanced during each of %d attempts. Run the command again",
-		s.Cluster.Name, collectAttempts)
+	return nil, fmt.Errorf("nothing was backed up: a token rotation or an in-place update of Cluster %s advanced during each of %d attempts. "+
+		"Run the command again", s.Cluster.Name, collectAttempts)
 }
 
 // rotationWarnings returns a warning if a token rotation will soon make a new backup outdated.

@@ -27,7 +27,8 @@ func verifyKeys(ctx context.Context, s *target.Scope) (warnings []string, err er
 		case controlplanev1.TokenDriftedReason, controlplanev1.CertificatesMismatchReason:
 			return nil, fmt.Errorf("the control plane's %s condition reports %s: %s", name, reason, message)
 		case controlplanev1.TokenUnverifiedReason, controlplanev1.CertificatesUnverifiedReason:
-			warnings = append(warnings, fmt.Sprintf("The token or the certificate authorities in this backup may be wrong, because the operator has not verified them. Keep your previous backup. Condition %s: %s", name, message))
+			warnings = append(warnings, fmt.Sprintf("The token or the certificate authorities in this backup may be wrong, because the operator has not verified them. "+
+				"Keep your previous backup. Condition %s: %s", name, message))
 		}
 	}
 	// Also check the Secrets directly, because the conditions are out of date while the cluster is paused or the operator is

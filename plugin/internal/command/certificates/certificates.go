@@ -117,7 +117,8 @@ func checkRotation(ctx context.Context, s *target.Scope, now time.Time) (checked
 		return false, err
 	}
 	if conditions.GetReason(s.Fields().Object, controlplanev1.CertificatesAvailableCondition) == controlplanev1.CertificatesRotatingReason {
-		return false, fmt.Errorf("the certificate authorities of Cluster %s are already being rotated. To see the progress, run: %s", s.Cluster.Name, s.Command("status"))
+		return false, fmt.Errorf("the certificate authorities of Cluster %s are already being rotated. "+
+			"To see the progress, run: %s", s.Cluster.Name, s.Command("status"))
 	}
 	// Check that the CAs can be rotated before setting rotateCAsAfter. If the operator refused the rotation, the
 	// CertificatesAvailable condition would stay false until the user removed the field.

@@ -45,7 +45,9 @@ func (c *comparison) dryRunMerged(ctx context.Context, wanted *unstructured.Unst
 	return c.dryRunWith(ctx, wanted, overlay)
 }
 
-func (c *comparison) dryRunWith(ctx context.Context, wanted *unstructured.Unstructured, combine func(live, wanted any) any) (before, after *unstructured.Unstructured, err error) {
+func (c *comparison) dryRunWith(
+	ctx context.Context, wanted *unstructured.Unstructured, combine func(live, wanted any) any,
+) (before, after *unstructured.Unstructured, err error) {
 	// Retry on conflict. A controller may update the object's status after the Get, which makes the dry-run Update fail.
 	err = retry.RetryOnConflict(retry.DefaultRetry, func() error {
 		before = &unstructured.Unstructured{}
@@ -118,7 +120,8 @@ func (c *comparison) compareCluster(ctx context.Context, source manifest.Object,
 			"and replaces those that differ from its spec. To preview that, compare the spec under the existing name")
 	}
 	if live := c.Cluster.Spec.InfrastructureRef; live.IsDefined() && changed.Spec.InfrastructureRef != live {
-		c.skipUndetermined(source, "spec.infrastructureRef would change. Deleting the previous infrastructure object may delete the cluster's network and load balancer")
+		c.skipUndetermined(source, "spec.infrastructureRef would change. "+
+			"Deleting the previous infrastructure object may delete the cluster's network and load balancer")
 	}
 	c.result.Objects = append(c.result.Objects, o)
 	return nil
@@ -132,7 +135,8 @@ func (c *comparison) compareTemplate(ctx context.Context, source manifest.Object
 		c.skipNew(source, c.workerWarnings(wanted)...)
 		return nil
 	case target.LacksPermission(err):
-		c.skip(source, "you lack permission to read or update the template. This does not affect the result, because editing a template never replaces existing machines")
+		c.skip(source, "you lack permission to read or update the template. "+
+			"This does not affect the result, because editing a template never replaces existing machines")
 		return nil
 	case err != nil:
 		return err
@@ -225,14 +229,17 @@ func toCurrentVersion(ctx context.Context, object *unstructured.Unstructured) (*
 	case object.GetAPIVersion() == clusterv1.GroupVersion.String():
 		return object, nil
 	case object.GetAPIVersion() != clusterv1beta1.GroupVersion.String():
-		return nil, fmt.Errorf("%s %s uses the unsupported API version %s: convert it to %s", object.GetKind(), object.GetName(), object.GetAPIVersion(), clusterv1.GroupVersion)
+		return nil, fmt.Errorf("%s %s uses the unsupported API version %s: convert it to %s",
+			object.GetKind(), object.GetName(), object.GetAPIVersion(), clusterv1.GroupVersion)
 	case target.IsCluster(object):
 		return convertCore(ctx, object, coreconversion.ConvertClusterV1Beta1ToHub)
 	}
 	return convertCore(ctx, object, coreconversion.ConvertMachineDeploymentV1Beta1ToHub)
 }
 
-func convertCore[Old, New any](ctx context.Context, object *unstructured.Unstructured, convert func(context.Context, *Old, *New) error) (*unstructured.Unstructured, error) {
+func convertCore[Old, New any](
+	ctx context.Context, object *unstructured.Unstructured, convert func(context.Context, *Old, *New) error,
+) (*unstructured.Unstructured, error) {
 	old, current := new(Old), new(New)
 	if err := decodeStrictly(object, old); err != nil {
 		return nil, err

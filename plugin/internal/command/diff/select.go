@@ -132,7 +132,10 @@ func (c *comparison) readLive(ctx context.Context) error {
 	}{{clusterKind, clusters}, {deploymentKind, deployments}, {poolKind, pools}} {
 		switch err := c.Client.List(ctx, list.into, client.InNamespace(c.Cluster.Namespace)); {
 		case apierrors.IsForbidden(err):
-			c.result.Skipped = append(c.result.Skipped, skippedObject{Kind: list.kind.Kind, Reason: "you lack permission to list objects of this kind, so renamed or removed objects cannot be detected"})
+			c.result.Skipped = append(c.result.Skipped, skippedObject{
+				Kind:   list.kind.Kind,
+				Reason: "you lack permission to list objects of this kind, so renamed or removed objects cannot be detected",
+			})
 		case err != nil && !meta.IsNoMatchError(err):
 			return fmt.Errorf("listing every %s in namespace %s: %w", list.kind.Kind, c.Cluster.Namespace, err)
 		}
@@ -210,7 +213,8 @@ func (c *comparison) handle(ctx context.Context, o manifest.Object) error {
 		if served {
 			return c.handleServed(ctx, o)
 		}
-		c.skipUndetermined(o, fmt.Sprintf("the management cluster does not serve this kind in %s. Correct apiVersion and kind, or install the provider", o.APIVersion))
+		c.skipUndetermined(o, fmt.Sprintf("the management cluster does not serve this kind in %s. "+
+			"Correct apiVersion and kind, or install the provider", o.APIVersion))
 	}
 	return nil
 }
@@ -275,8 +279,10 @@ func (c *comparison) skipControlPlane(o manifest.Object) {
 	case c.given.Has(objectRef{controlPlaneKind, c.KThrees().Name}):
 		c.skip(o, "no Cluster references this control plane in spec.controlPlaneRef")
 	default:
-		c.skipUndetermined(o, fmt.Sprintf("the name differs from the Cluster's existing control plane, %s. After a rename, the new control plane adopts the servers. "+
-			"To preview other changes, compare them under the existing name. If this control plane belongs to a new Cluster, add that Cluster to the input", c.KThrees().Name))
+		c.skipUndetermined(o, fmt.Sprintf("the name differs from the Cluster's existing control plane, %s. "+
+			"After a rename, the new control plane adopts the servers. "+
+			"To preview other changes, compare them under the existing name. "+
+			"If this control plane belongs to a new Cluster, add that Cluster to the input", c.KThrees().Name))
 	}
 }
 

@@ -27,5 +27,6 @@ func tokenRotationEffect(before, after *controlplanev1.KThreesControlPlane, now 
 	case request.After(now):
 		return fmt.Sprintf("%s schedules a token rotation for %s. %s", target.RotateTokensField, output.TimeText(request), restart)
 	}
-	return fmt.Sprintf("%s requests no token rotation, because it is not later than the creation of the tokens at %s", target.RotateTokensField, output.TimeText(tokens.CreatedAt))
+	return fmt.Sprintf("%s requests no token rotation, because it is not later than the creation of the tokens at %s",
+		target.RotateTokensField, output.TimeText(tokens.CreatedAt))
 }

@@ -82,9 +82,12 @@ skip, and exit with 2 if one of those is unavailable.`,
   clusterctl k3s restore my-cluster --from SNAPSHOT --discard-current-data`
 	flags := cmd.Flags()
 	flags.StringVar(&f.from, "from", "", "The snapshot to restore: its name in the S3 bucket, \"latest\", or the path of a file on the new server.")
-	flags.BoolVar(&f.discard, "discard-current-data", false, "Restore even if servers are still running. Deletes its servers and all data written since the snapshot.")
-	flags.BoolVar(&f.ignoreTokenHash, "ignore-token-hash", false, "Restore with the current join token, even if the snapshot's metadata says that it was taken with a different token.")
-	flags.BoolVarP(&f.yes, "yes", "y", false, "Skip the confirmation prompt. The prompt is still shown if you repeat a restore with --discard-current-data within an hour.")
+	flags.BoolVar(&f.discard, "discard-current-data", false, "Restore even if servers are still running. "+
+		"Deletes its servers and all data written since the snapshot.")
+	flags.BoolVar(&f.ignoreTokenHash, "ignore-token-hash", false, "Restore with the current join token, "+
+		"even if the snapshot's metadata says that it was taken with a different token.")
+	flags.BoolVarP(&f.yes, "yes", "y", false, "Skip the confirmation prompt. "+
+		"The prompt is still shown if you repeat a restore with --discard-current-data within an hour.")
 	flags.BoolVar(&f.all, "all", false, "Restore all unavailable clusters in the namespace.")
 	flags.StringVarP(&f.selector, "selector", "l", "", "Restore the unavailable clusters that match this label selector, such as site=berlin.")
 	flags.BoolVarP(&f.allNamespaces, "all-namespaces", "A", false, "With --all or --selector: select Clusters in all namespaces.")
@@ -273,7 +276,8 @@ func findUnavailable(ctx context.Context, a target.Access, selector string, allN
 
 // hasLostControlPlane reports whether a Cluster's control plane was initialized and is now unavailable, but not stopped on purpose.
 func hasLostControlPlane(cluster *clusterv1.Cluster) bool {
-	return ptr.Deref(cluster.Status.Initialization.ControlPlaneInitialized, false) && !conditions.IsTrue(cluster, clusterv1.ClusterControlPlaneAvailableCondition) &&
+	initialized := ptr.Deref(cluster.Status.Initialization.ControlPlaneInitialized, false)
+	return initialized && !conditions.IsTrue(cluster, clusterv1.ClusterControlPlaneAvailableCondition) &&
 		conditions.GetReason(cluster, clusterv1.ClusterControlPlaneAvailableCondition) != controlplanev1.ScaledToZeroReason
 }
 

@@ -95,7 +95,8 @@ func (s serverGroup) pause(ctx context.Context) (*output.Change, error) {
 	}
 	result := &output.Change{
 		Action: "pause", Kind: cp.Kind.Name, Field: "annotation " + clusterv1.PausedAnnotation, Value: "true",
-		Note: "The servers keep running, but the operator will not replace them, scale them or restore deleted Secrets. To resume, run: " + s.RolloutCommand("resume"),
+		Note: "The servers keep running, but the operator will not replace them, scale them or restore deleted Secrets. " +
+			"To resume, run: " + s.RolloutCommand("resume"),
 	}
 	if s.UpdatesInPlace() {
 		result.Note = "A host that has begun to restart K3s finishes or rolls back its update. No other server is updated. " + result.Note

@@ -105,7 +105,9 @@ func TestRolloutState_IsCompleteOnlyWhenAllMachinesAreNewAndAvailable(t *testing
 			cp := &controlPlane{ObjectMeta: metav1.ObjectMeta{Generation: 2}}
 			set(cp, clusterv1.RollingOutCondition, no, "", "")
 			state := &rolloutState{
-				object: cp, version: "v1", desired: 1, observedGeneration: 2, reported: target.Replicas{Current: new(int32(1)), UpToDate: new(int32(1)), Available: new(int32(1))}, machines: []clusterv1.Machine{machine("m")},
+				object: cp, version: "v1", desired: 1, observedGeneration: 2,
+				reported: target.Replicas{Current: new(int32(1)), UpToDate: new(int32(1)), Available: new(int32(1))},
+				machines: []clusterv1.Machine{machine("m")},
 			}
 			tc.change(state, cp)
 			if tc.waits == "" {

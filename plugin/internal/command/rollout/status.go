@@ -86,7 +86,8 @@ The command keeps waiting while:
   - the management cluster is unreachable after the first successful request.
 
 The exit code is 0 when the rollout is complete, and 1 after --timeout. It is also 1 as soon as the condition UpdatingInPlace
-reports RolledBack, UpdateFailed, UpdateOverdue, ReplacementRequired or InPlaceUpdatesDisabled (in JSON: "stopped"). It is 2 if the object does not exist or is being
+reports RolledBack, UpdateFailed, UpdateOverdue, ReplacementRequired or InPlaceUpdatesDisabled (in JSON: "stopped"). ` +
+			`It is 2 if the object does not exist or is being
 deleted, the first request fails, or you interrupt the command. With --watch=false it is 0 even if the rollout is incomplete,
 as in kubectl. To check for completion in that case, use -o json and read the "complete" key.`,
 		Example: `  # Wait for the servers, for at most 30 minutes

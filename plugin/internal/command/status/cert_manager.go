@@ -22,7 +22,8 @@ const certManagerWarning = "cert-manager is not installed, so the certificates o
 // an object cannot be read, or if the providers' Pods do not run in the cluster.
 func lacksCertManager(ctx context.Context, c client.Reader) bool {
 	controllers := &appsv1.DeploymentList{}
-	if c.List(ctx, controllers, client.MatchingLabels{"app.kubernetes.io/component": "controller"}) != nil || slices.ContainsFunc(controllers.Items, isCertManager) {
+	ofControllers := client.MatchingLabels{"app.kubernetes.io/component": "controller"}
+	if c.List(ctx, controllers, ofControllers) != nil || slices.ContainsFunc(controllers.Items, isCertManager) {
 		return false
 	}
 	ofProvider := client.MatchingLabels{clusterv1.ProviderNameLabel: target.ControlPlaneProvider}

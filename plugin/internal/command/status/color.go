@@ -10,7 +10,11 @@ import (
 
 // healthCell returns the cell of a status that is True when all is well. An empty status has no color.
 func healthCell(status metav1.ConditionStatus) output.Cell {
-	colors := map[metav1.ConditionStatus]output.Color{metav1.ConditionTrue: output.Green, metav1.ConditionFalse: output.Red, metav1.ConditionUnknown: output.Yellow}
+	colors := map[metav1.ConditionStatus]output.Color{
+		metav1.ConditionTrue:    output.Green,
+		metav1.ConditionFalse:   output.Red,
+		metav1.ConditionUnknown: output.Yellow,
+	}
 	return output.Cell{Text: string(status), Color: colors[status]}
 }
 

@@ -38,7 +38,8 @@ type secretStatus struct {
 // The result includes missing Secrets.
 func readSecrets(ctx context.Context, s *target.Scope) ([]secretStatus, error) {
 	var all []secretStatus
-	for _, name := range slices.Concat([]string{token.SecretName(s.Cluster.Name)}, certs.SecretNames(s.Cluster.Name), s.ControlPlane.ExtraSecrets(s.Cluster.Name)) {
+	secretNames := slices.Concat([]string{token.SecretName(s.Cluster.Name)}, certs.SecretNames(s.Cluster.Name), s.ControlPlane.ExtraSecrets(s.Cluster.Name))
+	for _, name := range secretNames {
 		secret := &corev1.Secret{}
 		err := s.Client.Get(ctx, client.ObjectKey{Namespace: s.Cluster.Namespace, Name: name}, secret)
 		switch {

@@ -52,7 +52,8 @@ func planCluster(ctx context.Context, s *target.Scope, now time.Time) (*clusterT
 		result.findOutdated(&s.KThrees().Spec, server, now)
 	}
 	if desired := int(ptr.Deref(s.KThrees().Spec.Replicas, 1)); desired != result.Servers {
-		result.addFinding("KThreesControlPlane "+s.KThrees().Name, fmt.Sprintf("the control plane has %d servers, but spec.replicas is %d", result.Servers, desired), "would scale the control plane to match spec.replicas")
+		mismatch := fmt.Sprintf("the control plane has %d servers, but spec.replicas is %d", result.Servers, desired)
+		result.addFinding("KThreesControlPlane "+s.KThrees().Name, mismatch, "would scale the control plane to match spec.replicas")
 	}
 	findUnsafeUpgrade(s, machines, result)
 	if err := findInSpecs(ctx, s, result); err != nil {
@@ -129,16 +130,19 @@ func (t *clusterTakeover) addFinding(about, problem, action string) {
 func findWrongSecrets(ctx context.Context, s *target.Scope, result *clusterTakeover, now time.Time) {
 	used, etcdCA, err := usedByServers(ctx, s, now)
 	if err != nil {
-		result.addFinding("Secrets", "cannot compare the Secrets with the servers: "+err.Error(), "would verify the token and CA Secrets against the servers before using them to bootstrap a machine")
+		result.addFinding("Secrets", "cannot compare the Secrets with the servers: "+err.Error(),
+			"would verify the token and CA Secrets against the servers before using them to bootstrap a machine")
 		return
 	}
 	key := client.ObjectKeyFromObject(s.Cluster)
 	if stored, err := token.Stored(ctx, s.Client, key); err != nil || stored.Server != used.Server {
-		result.addFinding("Secret "+token.SecretName(s.Cluster.Name), "the Secret does not contain the token that the servers use", "would copy the token from the servers into the Secret")
+		result.addFinding("Secret "+token.SecretName(s.Cluster.Name), "the Secret does not contain the token that the servers use",
+			"would copy the token from the servers into the Secret")
 	}
 	stored, err := certs.LookupPair(ctx, s.Client, key, certs.EtcdCA)
 	if fingerprint, _ := certs.Fingerprint(stored.Cert); err != nil || fingerprint != etcdCA {
-		result.addFinding("Secret "+certs.EtcdCA.SecretName(s.Cluster.Name), "the Secret does not contain the CA that the servers use", "would copy the etcd CA from the servers into the Secret")
+		result.addFinding("Secret "+certs.EtcdCA.SecretName(s.Cluster.Name), "the Secret does not contain the CA that the servers use",
+			"would copy the etcd CA from the servers into the Secret")
 	}
 }
 

@@ -49,7 +49,8 @@ func findInDeployments(ctx context.Context, s *target.Scope, result *clusterTake
 			continue
 		}
 		if err := s.GetConverted(ctx, ref, template); apierrors.IsNotFound(err) {
-			result.addFinding("MachineDeployment "+workers.Items[i].Name, "KThreesConfigTemplate "+ref.Name+" does not exist", "would be unable to create workers until you recreate the KThreesConfigTemplate")
+			result.addFinding("MachineDeployment "+workers.Items[i].Name, "KThreesConfigTemplate "+ref.Name+" does not exist",
+				"would be unable to create workers until you recreate the KThreesConfigTemplate")
 			continue
 		} else if err != nil {
 			return err
@@ -75,7 +76,8 @@ func findInPools(ctx context.Context, s *target.Scope, result *clusterTakeover) 
 			continue
 		}
 		if err := s.GetConverted(ctx, ref, config); apierrors.IsNotFound(err) {
-			result.addFinding("MachinePool "+pools.Items[i].Name, "KThreesConfig "+ref.Name+" does not exist", "would be unable to update the MachinePool's bootstrap data until you recreate the KThreesConfig")
+			result.addFinding("MachinePool "+pools.Items[i].Name, "KThreesConfig "+ref.Name+" does not exist",
+				"would be unable to update the MachinePool's bootstrap data until you recreate the KThreesConfig")
 			continue
 		} else if err != nil {
 			return err

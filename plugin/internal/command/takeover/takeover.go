@@ -63,7 +63,8 @@ func (t *takeover) Text(w io.Writer) error {
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	fmt.Fprint(table, "CLUSTER\tVERSION\tSERVERS\tWORKERS\tTO-BE-REPLACED\tPAUSED\n")
 	for _, c := range t.Clusters {
-		output.Row(table, c.Namespace+"/"+c.Cluster, c.Version, strconv.Itoa(c.Servers), strconv.Itoa(c.Workers), strconv.Itoa(len(c.Replaced)), output.YesNo(c.Paused))
+		output.Row(table, c.Namespace+"/"+c.Cluster, c.Version,
+			strconv.Itoa(c.Servers), strconv.Itoa(c.Workers), strconv.Itoa(len(c.Replaced)), output.YesNo(c.Paused))
 	}
 	for _, c := range t.Clusters {
 		for _, f := range c.Findings {
@@ -176,7 +177,8 @@ func checkTakeoverVersions(m *target.Management) error {
 			served.Insert(mapping.GroupVersionKind.Version)
 		}
 		if served.Has(v1beta3.Version) && served.Len() > 1 && !served.Has(controlplanev1.GroupVersion.Version) {
-			return fmt.Errorf("cannot migrate from this cluster-api-k3s installation, because it serves %s in API version %s: %s", kind.Kind, v1beta3.Version, v1beta3.ForeignAdvice)
+			return fmt.Errorf("cannot migrate from this cluster-api-k3s installation, because it serves %s in API version %s: %s",
+				kind.Kind, v1beta3.Version, v1beta3.ForeignAdvice)
 		}
 	}
 	return nil

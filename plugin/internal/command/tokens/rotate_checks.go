@@ -72,8 +72,8 @@ func checkRotationRequest(s *target.Scope, p *rotationPlan) {
 		p.Obstacles = append(p.Obstacles, "The operator has not reported status.token.createdAt. Either the control plane was just created, moved or "+
 			"restored, or the operator is too old to rotate tokens. To check, run: "+s.Command("status"))
 	case next.After(soon):
-		p.Obstacles = append(p.Obstacles, fmt.Sprintf("The times in status.token are ahead of the management cluster's clock, so a rotation would not start before %s. "+
-			"Check the time on the management cluster's Nodes", output.TimeText(next)))
+		p.Obstacles = append(p.Obstacles, fmt.Sprintf("The times in status.token are ahead of the management cluster's clock, "+
+			"so a rotation would not start before %s. Check the time on the management cluster's Nodes", output.TimeText(next)))
 	}
 	if scheduled.After(soon) {
 		p.Obstacles = append(p.Obstacles, fmt.Sprintf("A rotation is already scheduled for %s. To rotate now, first remove %s: %s",
@@ -82,7 +82,8 @@ func checkRotationRequest(s *target.Scope, p *rotationPlan) {
 	for _, manager := range rotationRequestAppliers(s) {
 		if manager == target.TopologyManager {
 			p.Obstacles = append(p.Obstacles, fmt.Sprintf("ClusterClass %s sets %s, so the topology controller would revert the request. "+
-				"Change the time through the ClusterClass, or remove the field from its template and patches", s.Cluster.Spec.Topology.ClassRef.Name, target.RotateTokensField))
+				"Change the time through the ClusterClass, or remove the field from its template and patches",
+				s.Cluster.Spec.Topology.ClassRef.Name, target.RotateTokensField))
 			continue
 		}
 		p.Warnings = append(p.Warnings, fmt.Sprintf("%s manages %s. If it reverts the field, the rotation may be canceled. Prefer changing the time in its manifest",
@@ -166,7 +167,8 @@ func checkRotationGate(ctx context.Context, s *target.Scope, p *rotationPlan) {
 	case len(deployments.Items) == 0:
 		p.Warnings = append(p.Warnings, "The feature gate TokenRotation was not checked, because the operator's Deployment was not found")
 	case !slices.ContainsFunc(deployments.Items, enablesTokenRotation):
-		p.Obstacles = append(p.Obstacles, fmt.Sprintf("The feature gate TokenRotation is disabled. Set TokenRotation=true in the --feature-gates argument of Deployment %s, "+
+		p.Obstacles = append(p.Obstacles, fmt.Sprintf("The feature gate TokenRotation is disabled. "+
+			"Set TokenRotation=true in the --feature-gates argument of Deployment %s, "+
 			"and set EXP_K3S_TOKEN_ROTATION=true for future clusterctl upgrades", client.ObjectKeyFromObject(&deployments.Items[0])))
 	}
 }

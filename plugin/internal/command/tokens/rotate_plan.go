@@ -102,7 +102,8 @@ func (p *rotationPlan) effects() string {
 	if p.Outage != "" {
 		fmt.Fprintf(w, "%s.\n", p.Outage)
 	}
-	fmt.Fprintf(w, "From %s to %s, no machine can join and no server is remediated.\n", controlplanev1.TokenRotationPreparing, controlplanev1.TokenRotationCommitting)
+	fmt.Fprintf(w, "From %s to %s, no machine can join and no server is remediated.\n",
+		controlplanev1.TokenRotationPreparing, controlplanev1.TokenRotationCommitting)
 	fmt.Fprintln(w, "Workers are not changed. A worker that later loses its Node or its certificate cannot rejoin with the previous token.")
 	if len(p.Servers) > 0 {
 		table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)

@@ -277,7 +277,8 @@ func (t *rotationTracker) withdraw(ctx context.Context) error {
 		return nil
 	})
 	if err != nil {
-		return fmt.Errorf("the refused request could not be withdrawn, so K3s may restart on the servers later (%w). To withdraw it, run: %s", err, removeRequestCommand(t.Scope))
+		return fmt.Errorf("the refused request could not be withdrawn, so K3s may restart on the servers later (%w). "+
+			"To withdraw it, run: %s", err, removeRequestCommand(t.Scope))
 	}
 	return nil
 }

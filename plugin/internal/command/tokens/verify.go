@@ -264,5 +264,6 @@ func checkFailed(endpoint k3s.Endpoint, err error) error {
 	if _, responded := errors.AsType[*k3s.StatusError](err); responded {
 		return fmt.Errorf("the server at %s sent an unexpected response. If it is starting, try again later. Otherwise check its K3s log: %w", endpoint, err)
 	}
-	return fmt.Errorf("no server responded at %s. Check that the control plane endpoint is reachable from this computer and that K3s is running: %w", endpoint, err)
+	return fmt.Errorf("no server responded at %s. "+
+		"Check that the control plane endpoint is reachable from this computer and that K3s is running: %w", endpoint, err)
 }

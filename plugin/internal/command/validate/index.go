@@ -152,7 +152,8 @@ func (x *index) addUses(o *manifest.Object) {
 	}
 	u, topology := x.clusterUse(o), spec.Topology
 	add(o, spec.ControlPlaneRef, u)
-	class := x.find(o, reference{clusterv1.ClusterClassKind, cmp.Or(topology.ClassRef.Namespace, topology.ClassNamespace), cmp.Or(topology.ClassRef.Name, topology.Class)})
+	classRef := reference{clusterv1.ClusterClassKind, cmp.Or(topology.ClassRef.Namespace, topology.ClassNamespace), cmp.Or(topology.ClassRef.Name, topology.Class)}
+	class := x.find(o, classRef)
 	if class == nil {
 		return
 	}

@@ -74,7 +74,8 @@ func (o *object) checkHosted(ctx context.Context, u use) error {
 		u.cluster.Spec.ControlPlaneEndpoint = hosted.ControlPlaneEndpoint
 	}
 	result := o.inVersion(cmp.Or(hosted.Version, u.version), func(version string) speccheck.Result {
-		return speccheck.Hosted{Spec: files.Resolve(spec), Version: version, Endpoint: k3s.EndpointOf(&u.cluster), Addresses: hosted.Service.AdvertiseAddresses}.Check(nil)
+		resolved := speccheck.Hosted{Spec: files.Resolve(spec), Version: version, Endpoint: k3s.EndpointOf(&u.cluster), Addresses: hosted.Service.AdvertiseAddresses}
+		return resolved.Check(nil)
 	})
 	if server != nil {
 		result.Errors = append(result.Errors, speccheck.HostedContent(server)...)
