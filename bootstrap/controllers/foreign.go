@@ -39,7 +39,8 @@ func (r *Reconciler) readForeignToken(ctx context.Context, s *scope, node *nodec
 	}
 	s.joinToken = legacy.SecretText(secret.Data[key])
 	if s.joinToken == "" || strings.ContainsFunc(s.joinToken, unicode.IsControl) {
-		return refusal.New(controlplanev1.TokenInvalidReason, "Secret %s has no valid token in the key %s. Store the join token there, as a single line", secret.Name, key)
+		return refusal.New(controlplanev1.TokenInvalidReason, "Secret %s has no valid token in the key %s. "+
+			"Store the join token there, as a single line", secret.Name, key)
 	}
 	// The node gets the password, so that assembling it checks that the spec exposes no token.
 	node.Token = &token.Token{Agent: s.joinToken}

@@ -57,7 +57,11 @@ func TestReconcile_ARestoredServerChecksPreviousServersUnlessItDiscardsThem(t *t
 			require.NoError(t, env.Client.Delete(t.Context(), machine))
 		}
 	}
-	for discards, arguments := range map[string]string{"false": ` https://10.0.0.1:6443 'https://192.0.2.1:6443' 'https://192.0.2.2:6443'"`, "true": ` https://10.0.0.1:6443"`} {
+	argumentsByDiscards := map[string]string{
+		"false": ` https://10.0.0.1:6443 'https://192.0.2.1:6443' 'https://192.0.2.2:6443'"`,
+		"true":  ` https://10.0.0.1:6443"`,
+	}
+	for discards, arguments := range argumentsByDiscards {
 		config := f.machine("discards-"+discards, bootstrapv1.RoleRestore, restores("/snapshot"), func(_ *clusterv1.Machine, config *bootstrapv1.KThreesConfig) {
 			config.Annotations[bootstrapv1.RestoreDiscardsAnnotation] = discards
 		})

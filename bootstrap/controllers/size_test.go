@@ -38,7 +38,8 @@ func newAWSCluster(t *testing.T) *awsCluster {
 	}
 	c := &awsCluster{fixture: newFixture(t).withGeneratedSecrets(), spec: controlPlane.Spec.KThreesConfigSpec}
 	require.NotEmpty(t, c.spec.Files)
-	require.NoError(t, yaml.Unmarshal([]byte("s3: {bucket: snapshots, region: eu-central-1, folder: prod, secret: {name: s3}}"), &c.spec.ServerConfig.EtcdSnapshots))
+	const bucket = "s3: {bucket: snapshots, region: eu-central-1, folder: prod, secret: {name: s3}}"
+	require.NoError(t, yaml.Unmarshal([]byte(bucket), &c.spec.ServerConfig.EtcdSnapshots))
 	keys := map[string]string{"etcd-s3-access-key": "EXAMPLE-ACCESS-KEY-0", "etcd-s3-secret-key": "example/Qz7Lw0mXv3Rk9TbY5cHn2JdF8sPa6GeU"}
 	env.Create(t, envtest.Secret(c.cluster, "s3", keys, opaque))
 	return c

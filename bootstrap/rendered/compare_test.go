@@ -62,7 +62,11 @@ func TestCompare_ReplacesWhatARestartCannotApply(t *testing.T) {
 			desired: `serverConfig: {clusterDomain: cluster.local, tlsSan: [a]}`, want: Difference{Restart: []string{"serverConfig.tlsSan"}},
 		},
 		"a setting that moves out of a drop-in file": {current: dropIn, desired: `serverConfig: {tlsSan: [a]}`},
-		"a changed drop-in file":                     {current: dropIn, desired: strings.Replace(dropIn, "[a]", "[b]", 1), want: Difference{Restart: []string{"files"}}},
+		"a changed drop-in file": {
+			current: dropIn,
+			desired: strings.Replace(dropIn, "[a]", "[b]", 1),
+			want:    Difference{Restart: []string{"files"}},
+		},
 		"an unchanged expression": {
 			current: `agentConfig: {kubeletArgs: [` + providerID + `]}`, desired: `agentConfig: {kubeletArgs: [max-pods=9, ` + providerID + `]}`,
 			want: Difference{Restart: []string{"agentConfig.kubeletArgs"}},
@@ -116,7 +120,8 @@ func TestUpdateFiles_RefusesASecretWithClusterCredentials(t *testing.T) {
 	reader := fake.NewClientBuilder().WithObjects(&corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "ca"}, Type: "cluster.x-k8s.io/secret", Data: map[string][]byte{"tls.key": []byte("{}")},
 	}).Build()
-	update := Update{Namespace: "ns", Current: yamlSpec(t, ""), Desired: yamlSpec(t, `agentConfig: {registries: {contentFrom: {secret: {name: ca, key: tls.key}}}}`)}
+	desired := yamlSpec(t, `agentConfig: {registries: {contentFrom: {secret: {name: ca, key: tls.key}}}}`)
+	update := Update{Namespace: "ns", Current: yamlSpec(t, ""), Desired: desired}
 	_, err := update.Files(t.Context(), reader, []byte("token: t\n"))
 	assert.ErrorContains(t, err, "contains cluster credentials")
 }

@@ -40,10 +40,20 @@ func TestEqual_ComparesWhatMachinesGet(t *testing.T) {
 		{"a default in extraConfig", `{}`, `{"serverConfig":{"extraConfig":{"servicelb-namespace":"kube-system"}}}`, true},
 		{"false in extraConfig where K3s says true", `{}`, `{"serverConfig":{"extraConfig":{"tls-san-security":false}}}`, false},
 		{"a default, with contents from Secrets", withSecrets(``), withSecrets(`"clusterDomain":"cluster.local",`), true},
-		{"a file that is appended to keeps its permissions", `{"files":[{"path":"/a","append":true}]}`, `{"files":[{"path":"/a","append":true,"permissions":"0644"}]}`, false},
+		{
+			"a file that is appended to keeps its permissions",
+			`{"files":[{"path":"/a","append":true}]}`,
+			`{"files":[{"path":"/a","append":true,"permissions":"0644"}]}`,
+			false,
+		},
 
 		{"a setting that K3s doesn't know", `{}`, `{"serverConfig":{"extraConfig":{"snapshoter":"native"}}}`, true},
-		{"a component that K3s doesn't know", `{"serverConfig":{"disableComponents":["traefik"]}}`, `{"serverConfig":{"disableComponents":["traefik","corednss"]}}`, true},
+		{
+			"a component that K3s doesn't know",
+			`{"serverConfig":{"disableComponents":["traefik"]}}`,
+			`{"serverConfig":{"disableComponents":["traefik","corednss"]}}`,
+			true,
+		},
 		{"the correction of a name", `{"serverConfig":{"disableComponents":["trafik"]}}`, `{"serverConfig":{"disableComponents":["traefik"]}}`, false},
 		{"a manifest of the user's that is disabled", `{}`, `{"serverConfig":{"disableComponents":["my-ingress"]}}`, false},
 

@@ -101,7 +101,8 @@ func TestUpdateChanges_ReadsOnlyTheNewSecretOfAFile(t *testing.T) {
 	spec := func(secret string) *bootstrapv1.KThreesConfigSpec {
 		return yamlSpec(t, `files: [{path: `+manifestFile+`, permissions: "0600", contentFrom: {secret: {name: `+secret+`, key: k}}}]`)
 	}
-	files, err := Update{Namespace: "ns", Current: spec("deleted"), Desired: spec("new")}.Changes(t.Context(), reader, map[string][]byte{k3s.ConfigPath: []byte("token: t\n")})
+	update := Update{Namespace: "ns", Current: spec("deleted"), Desired: spec("new")}
+	files, err := update.Changes(t.Context(), reader, map[string][]byte{k3s.ConfigPath: []byte("token: t\n")})
 	require.NoError(t, err)
 	assert.Equal(t, []File{{Path: manifestFile, Content: []byte("next"), Mode: 0o600}}, files[1:])
 }

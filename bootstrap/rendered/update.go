@@ -137,7 +137,9 @@ func (u Update) Files(ctx context.Context, reader client.Reader, config []byte) 
 	return files, nil
 }
 
-func (u Update) server(ctx context.Context, reader client.Reader, spec *bootstrapv1.KThreesConfigSpec, snapshots k3s.SnapshotDefaults) (bootdata.Machine, error) {
+func (u Update) server(
+	ctx context.Context, reader client.Reader, spec *bootstrapv1.KThreesConfigSpec, snapshots k3s.SnapshotDefaults,
+) (bootdata.Machine, error) {
 	content, err := readContent(ctx, u.Namespace, spec, reader)
 	if err != nil {
 		return bootdata.Machine{}, err

@@ -228,7 +228,8 @@ func (r *Reconciler) changeMembers(ctx context.Context, s *scope, p *plan) error
 			s.memory.Retries.Add(rm.member, "", s.now)
 			s.memory.removalBase = rm.node.ResourceVersion
 			s.memory.lastRemoval = s.now
-			r.writer(s).Event(rm.machine.Name, corev1.EventTypeNormal, "RemovingEtcdMember", "Delete", "Removing etcd member %s of Machine %s", rm.member, rm.machine.Name)
+			r.writer(s).Event(rm.machine.Name, corev1.EventTypeNormal, "RemovingEtcdMember", "Delete",
+				"Removing etcd member %s of Machine %s", rm.member, rm.machine.Name)
 		}
 	} else if p.placeholder != nil {
 		removeErr = r.removeThroughPlaceholder(ctx, s, p.placeholder)

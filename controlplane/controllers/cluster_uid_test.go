@@ -187,7 +187,8 @@ func readClusterWithUIDA(t *testing.T, s *scope) {
 			return context.DeadlineExceeded
 		},
 	}).Build()
-	r := &Reconciler{ClusterCache: clustercache.NewFakeClusterCache(removed, client.ObjectKeyFromObject(s.Cluster), controllerName+"-nodes", snapshotControllerName+"-nodes")}
+	clusterCache := clustercache.NewFakeClusterCache(removed, client.ObjectKeyFromObject(s.Cluster), controllerName+"-nodes", snapshotControllerName+"-nodes")
+	r := &Reconciler{ClusterCache: clusterCache}
 	s.workload = workload.Observation{}
 	connect(r, s).readWorkload(t.Context(), s)
 }

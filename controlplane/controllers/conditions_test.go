@@ -65,7 +65,10 @@ func TestComputeConditions_ReflectTheClusterState(t *testing.T) {
 			s.ControlPlane.Status.Initialization.ControlPlaneInitialized = new(true)
 			s.workload.NodesErr, s.workload.MembersErr = errors.New("down"), errors.New("down")
 		}, want: map[string]metav1.ConditionStatus{available: unknown, etcd: unknown, controlplanev1.InitializedCondition: yes}, message: "down"},
-		{name: "not started", change: func(s *scope) { *s = *newFirstServer(3) }, want: map[string]metav1.ConditionStatus{available: no, controlplanev1.InitializedCondition: no}},
+		{
+			name: "not started", change: func(s *scope) { *s = *newFirstServer(3) },
+			want: map[string]metav1.ConditionStatus{available: no, controlplanev1.InitializedCondition: no},
+		},
 		{name: "token lost", change: func(s *scope) {
 			s.credentials.Token, s.credentials.TokenErr = nil, refusal.New(controlplanev1.TokenLostReason, "gone")
 		}, want: map[string]metav1.ConditionStatus{available: no, controlplanev1.TokenAvailableCondition: no}, message: "gone"},
@@ -75,9 +78,12 @@ func TestComputeConditions_ReflectTheClusterState(t *testing.T) {
 		{name: "certificates lost", change: func(s *scope) {
 			s.credentials.Certificates, s.credentials.CertificatesErr = nil, refusal.New(controlplanev1.CertificatesLostReason, "c1-cca is gone")
 		}, want: map[string]metav1.ConditionStatus{available: no, controlplanev1.CertificatesAvailableCondition: no}, message: "c1-cca is gone"},
-		{name: "orphan member", change: func(s *scope) {
-			s.workload.Members = append(s.workload.Members, k3s.Member{Name: "ghost-1"})
-		}, want: map[string]metav1.ConditionStatus{etcd: no}, message: "ghost-1 has no Machine. Restore the Machine from a backup to keep this server. To remove the server instead, delete its Node"},
+		{
+			name:    "orphan member",
+			change:  func(s *scope) { s.workload.Members = append(s.workload.Members, k3s.Member{Name: "ghost-1"}) },
+			want:    map[string]metav1.ConditionStatus{etcd: no},
+			message: "ghost-1 has no Machine. Restore the Machine from a backup to keep this server. To remove the server instead, delete its Node",
+		},
 		{name: "only orphans, after a restore of the management cluster", change: func(s *scope) {
 			for _, machine := range s.Machines.SortedByCreationTimestamp() {
 				delete(s.Machines, machine.Name)

@@ -100,7 +100,8 @@ func (r *Reconciler) awaitSuccessor(ctx context.Context, s *scope) error {
 
 func successorMessage(s *scope, servers collections.Machines) string {
 	ref := s.Cluster.Spec.ControlPlaneRef
-	successor, action := "a different control plane", "Reference a new or the previous KThreesControlPlane in the Cluster's spec.controlPlaneRef, or delete the Cluster"
+	successor := "a different control plane"
+	action := "Reference a new or the previous KThreesControlPlane in the Cluster's spec.controlPlaneRef, or delete the Cluster"
 	if !s.Referenced() {
 		successor, action = ref.Kind+" "+ref.Name, "Create that control plane, or read its Available condition"
 	}
@@ -201,5 +202,6 @@ func (r *Reconciler) deleteMachines(ctx context.Context, s *scope) error {
 func reportDeleting(s *scope, reason, message string) {
 	reportReplicas(s)
 	conditions.Set(s.ControlPlane, condition(controlplanev1.DeletingCondition, metav1.ConditionTrue, reason, message))
-	conditions.Set(s.ControlPlane, condition(controlplanev1.AvailableCondition, metav1.ConditionFalse, clusterv1.NotAvailableReason, "The control plane is being deleted"))
+	unavailable := condition(controlplanev1.AvailableCondition, metav1.ConditionFalse, clusterv1.NotAvailableReason, "The control plane is being deleted")
+	conditions.Set(s.ControlPlane, unavailable)
 }

@@ -131,7 +131,11 @@ func TestReconcile_RestoredPredecessorIsDeletedOnceItHasNoServers(t *testing.T) 
 	machine := &f.listMachines(t)[0]
 	machine.OwnerReferences, f.controlPlane.OwnerReferences = nil, nil
 	f.controlPlane.Labels = map[string]string{clusterv1.ClusterNameLabel: f.cluster.Name}
-	require.NoError(t, errors.Join(env.Client.Update(t.Context(), machine), env.Client.Update(t.Context(), f.controlPlane), env.Client.Delete(t.Context(), f.controlPlane)))
+	require.NoError(t, errors.Join(
+		env.Client.Update(t.Context(), machine),
+		env.Client.Update(t.Context(), f.controlPlane),
+		env.Client.Delete(t.Context(), f.controlPlane),
+	))
 	f.run(t, 1)
 	require.False(t, f.controlPlaneIsGone(t))
 

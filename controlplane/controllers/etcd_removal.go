@@ -157,7 +157,8 @@ func planEtcdOrphans(s *scope, p *plan) {
 		return
 	}
 	if server := view.ServerWithoutMemberName(); server != "" {
-		p.waitFor(removeMember, refusal.New(etcd.OrphanReason, "etcd member %s has no Machine and no Node, but is kept because it may belong to %s", orphan.Name, server))
+		kept := refusal.New(etcd.OrphanReason, "etcd member %s has no Machine and no Node, but is kept because it may belong to %s", orphan.Name, server)
+		p.waitFor(removeMember, kept)
 	} else if !p.waitFor(removeMember, noRecentRemovalRequest(s, orphan)) {
 		p.waitFor(removeMember, p.admit(s, disruption{remove: &removal{member: orphan.Name}}))
 	}

@@ -186,7 +186,11 @@ func atAddress(s *scope, machine *clusterv1.Machine, member string) {
 // boot marks a Machine as booting: its bootstrap data has been ready for the given duration, and its infrastructure is not ready.
 func boot(machine *clusterv1.Machine, since time.Duration) *clusterv1.Machine {
 	machine.Status.Conditions = append(machine.Status.Conditions,
-		metav1.Condition{Type: clusterv1.MachineBootstrapConfigReadyCondition, Status: metav1.ConditionTrue, LastTransitionTime: metav1.NewTime(testTime.Add(-since))},
+		metav1.Condition{
+			Type:               clusterv1.MachineBootstrapConfigReadyCondition,
+			Status:             metav1.ConditionTrue,
+			LastTransitionTime: metav1.NewTime(testTime.Add(-since)),
+		},
 		metav1.Condition{Type: clusterv1.MachineInfrastructureReadyCondition, Status: metav1.ConditionFalse, LastTransitionTime: metav1.NewTime(testTime)},
 	)
 	return machine

@@ -21,7 +21,8 @@ const machineExpiryNotice = 30 * 24 * time.Hour
 // readExpiring finds the servers and workers whose recorded certificates expire soon.
 func (r *Reconciler) readExpiring(ctx context.Context, s *scope) error {
 	configs := &bootstrapv1.KThreesConfigList{}
-	err := r.Client.List(ctx, configs, client.InNamespace(s.Cluster.Namespace), client.MatchingLabels{clusterv1.ClusterNameLabel: s.Cluster.Name}, client.UnsafeDisableDeepCopy)
+	ofCluster := client.MatchingLabels{clusterv1.ClusterNameLabel: s.Cluster.Name}
+	err := r.Client.List(ctx, configs, client.InNamespace(s.Cluster.Namespace), ofCluster, client.UnsafeDisableDeepCopy)
 	if err != nil {
 		return fmt.Errorf("listing the KThreesConfigs of Cluster %s: %w", s.Cluster.Name, err)
 	}

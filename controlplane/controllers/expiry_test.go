@@ -36,7 +36,10 @@ func TestCertificatesCondition_NamesMachinesThatAreNotRenewed(t *testing.T) {
 		s.probes[memberOf(name)] = etcdprobe.Result{CertificateExpiry: machine.seen}
 		objects.WithObjects(&bootstrapv1.KThreesConfig{ObjectMeta: metav1.ObjectMeta{
 			Namespace: s.Cluster.Namespace, Name: name + "-config", Labels: map[string]string{clusterv1.ClusterNameLabel: s.Cluster.Name},
-			Annotations:     map[string]string{clusterv1.MachineCertificatesExpiryDateAnnotation: machine.recorded.Format(time.RFC3339), renewal.Annotation: machine.renews},
+			Annotations: map[string]string{
+				clusterv1.MachineCertificatesExpiryDateAnnotation: machine.recorded.Format(time.RFC3339),
+				renewal.Annotation: machine.renews,
+			},
 			OwnerReferences: []metav1.OwnerReference{{Name: name, Controller: new(true)}},
 		}})
 	}

@@ -60,8 +60,18 @@ func TestDecide_RequiresSnapshotBeforeRollout(t *testing.T) {
 		{name: "the snapshot is being saved", change: []func(*scope){upgrade, func(s *scope) { s.savingSnapshot = true }}, waits: "to be saved"},
 		{name: "the snapshot exists", change: []func(*scope){upgrade, snapshots(snapshotAged(before, onDisk, time.Minute))}},
 		{name: "the snapshot is too old", change: []func(*scope){upgrade, snapshots(snapshotAged(before, onDisk, 2*time.Hour))}, saves: true, waits: "to be saved"},
-		{name: "the snapshot is for a different version", change: []func(*scope){upgrade, snapshots(snapshotAged("before-v1.37.1-k3s11-m0-1", onDisk, time.Minute))}, saves: true, waits: "to be saved"},
-		{name: "the snapshot is not in the bucket", change: []func(*scope){upgrade, useBucket, snapshots(snapshotAged(before, onDisk, time.Minute))}, saves: true, waits: "to be saved"},
+		{
+			name:   "the snapshot is for a different version",
+			change: []func(*scope){upgrade, snapshots(snapshotAged("before-v1.37.1-k3s11-m0-1", onDisk, time.Minute))},
+			saves:  true,
+			waits:  "to be saved",
+		},
+		{
+			name:   "the snapshot is not in the bucket",
+			change: []func(*scope){upgrade, useBucket, snapshots(snapshotAged(before, onDisk, time.Minute))},
+			saves:  true,
+			waits:  "to be saved",
+		},
 		{name: "the snapshot is in the bucket", change: []func(*scope){upgrade, useBucket, snapshots(snapshotAged(before, inBucket, time.Minute))}},
 		{name: "the snapshot is from a deleted cluster that used the same bucket", change: []func(*scope){upgrade, useBucket, func(s *scope) {
 			other := snapshotAged(before, inBucket, time.Minute)
@@ -75,9 +85,18 @@ func TestDecide_RequiresSnapshotBeforeRollout(t *testing.T) {
 		{name: "saving the snapshot failed", change: []func(*scope){upgrade, saveFailed}, waits: "timeout"},
 		{name: "the snapshot was saved, but is not listed", change: []func(*scope){upgrade, justSaved("before-v1.37.1-k3s1")}, waits: "not listed"},
 		{name: "a different snapshot was saved", change: []func(*scope){upgrade, justSaved("after-token-rotation")}, saves: true, waits: "to be saved"},
-		{name: "a recent scheduled snapshot", change: []func(*scope){upgrade, snapshots(snapshotAged(scheduled, onDisk, time.Minute))}, saves: true, waits: "to be saved"},
+		{
+			name:   "a recent scheduled snapshot",
+			change: []func(*scope){upgrade, snapshots(snapshotAged(scheduled, onDisk, time.Minute))},
+			saves:  true,
+			waits:  "to be saved",
+		},
 		{name: "a failure and a recent scheduled snapshot", change: []func(*scope){upgrade, saveFailed, snapshots(snapshotAged(scheduled, onDisk, time.Minute))}},
-		{name: "a failure and an old scheduled snapshot", change: []func(*scope){upgrade, saveFailed, snapshots(snapshotAged(scheduled, onDisk, 2*time.Hour))}, waits: "timeout"},
+		{
+			name:   "a failure and an old scheduled snapshot",
+			change: []func(*scope){upgrade, saveFailed, snapshots(snapshotAged(scheduled, onDisk, 2*time.Hour))},
+			waits:  "timeout",
+		},
 		{
 			name: "a failure and a scheduled snapshot outside the bucket", waits: "timeout",
 			change: []func(*scope){upgrade, useBucket, saveFailed, snapshots(snapshotAged(scheduled, onDisk, time.Minute))},
@@ -93,7 +112,8 @@ func TestDecide_RequiresSnapshotBeforeRollout(t *testing.T) {
 		{name: "policy Always", change: []func(*scope){restart, policy(controlplanev1.SnapshotAlways)}, saves: true, waits: "to be saved"},
 		{name: "policy Always, and the rollout has begun", change: []func(*scope){restart, policy(controlplanev1.SnapshotAlways), func(s *scope) {
 			conditions.Set(s.ControlPlane, metav1.Condition{
-				Type: controlplanev1.RollingOutCondition, Status: metav1.ConditionTrue, Reason: "RollingOut", LastTransitionTime: metav1.NewTime(testTime.Add(-time.Minute)),
+				Type: controlplanev1.RollingOutCondition, Status: metav1.ConditionTrue, Reason: "RollingOut",
+				LastTransitionTime: metav1.NewTime(testTime.Add(-time.Minute)),
 			})
 			s.Machines["m2"].CreationTimestamp = metav1.NewTime(testTime.Add(-time.Second))
 		}}},

@@ -61,14 +61,21 @@ func TestDecide_BeginsAnInPlaceUpdateOnlyIfItIsSafeAndAllowed(t *testing.T) {
 				config.Spec = s.ControlPlane.Spec.KThreesConfigSpec
 			}
 		}}},
-		"two voters":        {2, nil, controlplanev1.UpdatingReason, "two voters"},
-		"the gate is off":   {1, changes{func(s *scope) { s.inPlace.enabled = false }}, controlplanev1.InPlaceUpdatesDisabledReason, "InPlaceUpdates"},
-		"a replacement":     {3, changes{label}, controlplanev1.ReplacementRequiredReason, "spec.kthreesConfigSpec.agentConfig.nodeLabels"},
-		"one replacement":   {3, changes{func(s *scope) { s.Configs["m2"].Spec.PreK3sCommands = []string{"a"} }}, controlplanev1.ReplacementRequiredReason, "Machine m2"},
+		"two voters":      {2, nil, controlplanev1.UpdatingReason, "two voters"},
+		"the gate is off": {1, changes{func(s *scope) { s.inPlace.enabled = false }}, controlplanev1.InPlaceUpdatesDisabledReason, "InPlaceUpdates"},
+		"a replacement":   {3, changes{label}, controlplanev1.ReplacementRequiredReason, "spec.kthreesConfigSpec.agentConfig.nodeLabels"},
+		"one replacement": {
+			3,
+			changes{func(s *scope) { s.Configs["m2"].Spec.PreK3sCommands = []string{"a"} }},
+			controlplanev1.ReplacementRequiredReason,
+			"Machine m2",
+		},
 		"a server is down":  {3, changes{func(s *scope) { setNode(s, "m2", corev1.NodeReady, corev1.ConditionUnknown) }}, controlplanev1.UpdatingReason, "m2"},
 		"the token is lost": {1, changes{func(s *scope) { s.credentials.Token = nil }}, controlplanev1.UpdatingReason, "join token"},
 		"a token rotation": {
-			1, changes{func(s *scope) { s.rotation.record = rotation.Record{Phase: controlplanev1.TokenRotationCleaningUp} }}, controlplanev1.UpdatingReason, "token rotation",
+			1,
+			changes{func(s *scope) { s.rotation.record = rotation.Record{Phase: controlplanev1.TokenRotationCleaningUp} }},
+			controlplanev1.UpdatingReason, "token rotation",
 		},
 		"a skipped minor version": {1, changes{func(s *scope) { s.ControlPlane.Spec.Version = "v1.38.0+k3s1" }}, controlplanev1.UpdatingReason, "cannot skip"},
 		"a Node that is ahead of its Machine": {

@@ -144,15 +144,18 @@ func planFirstMachine(s *scope, p *plan) {
 // clusterLost explains how to recover an initialized cluster that has no Machines.
 func clusterLost(s *scope, state initialization.State) *refusal.Error {
 	if s.foundRunningServer() {
-		return refusal.New(machines.ClusterLostReason, "A K3s server responds at the control plane endpoint %s, but this cluster has no Machines. Restore its Secrets "+
-			"and Machines from a backup. If the server belongs to a different cluster, stop it or give this Cluster a different endpoint", k3s.EndpointOf(s.Cluster))
+		return refusal.New(machines.ClusterLostReason,
+			"A K3s server responds at the control plane endpoint %s, but this cluster has no Machines. "+
+				"Restore its Secrets and Machines from a backup. "+
+				"If the server belongs to a different cluster, stop it or give this Cluster a different endpoint", k3s.EndpointOf(s.Cluster))
 	}
 	snapshotAdvice := ""
 	if s.embeddedEtcd() {
 		snapshotAdvice = fmt.Sprintf(", or restore the data from a snapshot: clusterctl k3s restore %s -n %s --from latest", s.Cluster.Name, s.Cluster.Namespace)
 	}
-	return refusal.New(machines.ClusterLostReason, "The cluster was initialized before (%s), but has no Machines. Restore the Machines from a backup%s. As a last "+
-		"resort, set the annotation %s=true to initialize a new cluster", state.Reason, snapshotAdvice, controlplanev1.AllowInitAnnotation)
+	return refusal.New(machines.ClusterLostReason,
+		"The cluster was initialized before (%s), but has no Machines. Restore the Machines from a backup%s. "+
+			"As a last resort, set the annotation %s=true to initialize a new cluster", state.Reason, snapshotAdvice, controlplanev1.AllowInitAnnotation)
 }
 
 // planBootingServer waits for the first server to accept requests. If the spec changes in the meantime, it plans to replace the

@@ -167,7 +167,8 @@ func (d *modelDeletion) reconcile() {
 	if _, err := d.reconciler.reconcileDelete(context.Background(), s); !errors.Is(err, errNoConnection) {
 		utilruntime.Must(err)
 	}
-	d.m.noteIf(len(s.Deleting()) > 0 && conditions.GetReason(d.deleted, controlplanev1.DeletingCondition) == controlplanev1.WaitingForSuccessorReason, deletedWithHeld)
+	waitsForSuccessor := conditions.GetReason(d.deleted, controlplanev1.DeletingCondition) == controlplanev1.WaitingForSuccessorReason
+	d.m.noteIf(len(s.Deleting()) > 0 && waitsForSuccessor, deletedWithHeld)
 	for _, server := range d.m.servers {
 		ended := len(d.deleted.Finalizers) == 0
 		if ended && server.machine != nil && !metav1.IsControlledBy(server.machine, &metav1.ObjectMeta{UID: "successor"}) {

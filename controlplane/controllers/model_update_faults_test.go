@@ -267,7 +267,8 @@ func (m *model) followUpdateAdvice() {
 			s.files.failure = ""
 			m.logf("the user repairs %s, which then runs %s", s.name, s.files.installed)
 		}
-		if s.isActive() && annotations.HasRemediateMachine(s.machine) && m.replicas() == 1 && m.controller.advises(machines.ServerNotReadyReason, "to recover or be replaced") {
+		onlyServerUnhealthy := s.isActive() && annotations.HasRemediateMachine(s.machine) && m.replicas() == 1
+		if onlyServerUnhealthy && m.controller.advises(machines.ServerNotReadyReason, "to recover or be replaced") {
 			delete(s.machine.Annotations, clusterv1.RemediateMachineAnnotation)
 			m.logf("the user withdraws the remediation of %s, which is the only server", s.name)
 		}

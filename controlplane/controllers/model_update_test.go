@@ -140,7 +140,8 @@ func (m *model) staysInRollout(s *modelServer) bool {
 	if request.strategy == controlplanev1.InPlace {
 		return restartSuffices || request.options.Fallback != controlplanev1.FallbackReplace
 	}
-	return restartSuffices && s.declaredBuild() == request.build && !(m.needsRenewal(s.declaredExpiry()) && m.needsRenewal(s.machine.Status.CertificatesExpiryDate.Time))
+	staysDue := m.needsRenewal(s.declaredExpiry()) && m.needsRenewal(s.machine.Status.CertificatesExpiryDate.Time)
+	return restartSuffices && s.declaredBuild() == request.build && !staysDue
 }
 
 // copyToMachineStatus copies the Node's version and the KThreesConfig's certificate expiry to a Machine, with Cluster API's delay.

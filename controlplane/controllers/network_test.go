@@ -79,7 +79,8 @@ func TestNetwork_ExistingClustersKeepTheirRanges(t *testing.T) {
 				s.ControlPlane.Annotations[controlplanev1.AllowInitAnnotation] = "true"
 			}
 			s.parseRecord()
-			assert.Equal(t, clusternetwork.Annotation(tc.want), s.desired().Config(&machines.Creation{}, "new", s.network()).Annotations[bootstrapv1.ClusterNetworkAnnotation])
+			config := s.desired().Config(&machines.Creation{}, "new", s.network())
+			assert.Equal(t, clusternetwork.Annotation(tc.want), config.Annotations[bootstrapv1.ClusterNetworkAnnotation])
 
 			if tc.record != nil && tc.record.Served {
 				p := plan{}

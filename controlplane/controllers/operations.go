@@ -36,7 +36,8 @@ func (p *plan) progress(s *scope, kind operation.Kind) operation.Progress {
 		}
 	case operation.Remediation:
 		if unhealthy := s.Unhealthy(); len(unhealthy) > 0 {
-			progress := operation.Progress{Stage: operation.Due, Wait: refusal.New(machines.ServerNotReadyReason, "Waiting for %s to recover or be replaced", text.Machines(unhealthy))}
+			recovery := refusal.New(machines.ServerNotReadyReason, "Waiting for %s to recover or be replaced", text.Machines(unhealthy))
+			progress := operation.Progress{Stage: operation.Due, Wait: recovery}
 			if p.remediating {
 				progress.Stage = operation.Critical
 			}

@@ -138,7 +138,8 @@ func mayLoseServer(s *scope, machine *clusterv1.Machine) *refusal.Error {
 		// This server is possibly still working, so delete it only if its replacement can be created. These checks are skipped
 		// for a server with a dead etcd member. That server must be deleted first in any case, because etcd rejects new members
 		// until the dead member is removed.
-		checks = append(checks, noServerStarting, noServerMissing, tokenAvailable, certificatesAvailable, endpointInCertificates, templateExists, noRecentCreateFailure)
+		checks = append(checks, noServerStarting, noServerMissing)
+		checks = append(checks, tokenAvailable, certificatesAvailable, endpointInCertificates, templateExists, noRecentCreateFailure)
 	}
 	if view.External && view.IsHealthy(machine) {
 		checks = append(checks, enoughServersReady)

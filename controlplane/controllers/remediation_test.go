@@ -109,8 +109,19 @@ func TestDecide_RemediatesOnlyWhenSafe(t *testing.T) {
 			useDatabase(s)
 			kill(s, "m0")
 		}},
-		{name: "another server is being deleted", servers: 5, reason: deferred, message: "m0 to be deleted", change: func(s *scope) { kill(s, "m1"); markDeleting(s, "m0") }},
-		{name: "another server is being deleted, but the dead server blocks its removal", servers: 3, want: "m1", change: func(s *scope) { kill(s, "m1"); markDeleting(s, "m0") }},
+		{
+			name:    "another server is being deleted",
+			servers: 5,
+			reason:  deferred,
+			message: "m0 to be deleted",
+			change:  func(s *scope) { kill(s, "m1"); markDeleting(s, "m0") },
+		},
+		{
+			name:    "another server is being deleted, but the dead server blocks its removal",
+			servers: 3,
+			want:    "m1",
+			change:  func(s *scope) { kill(s, "m1"); markDeleting(s, "m0") },
+		},
 		{name: "another server is being provisioned", servers: 5, reason: deferred, message: "m4 to be provisioned", change: func(s *scope) {
 			markUnhealthy(s, "m1")
 			neverJoined(s, "m4")
@@ -120,17 +131,26 @@ func TestDecide_RemediatesOnlyWhenSafe(t *testing.T) {
 			neverJoined(s, "m4")
 		}},
 		{name: "unreachable", servers: 3, reason: deferred, message: "down", change: func(s *scope) { kill(s, "m1"); s.workload.NodesErr = errors.New("down") }},
-		{name: "etcd not readable", servers: 3, reason: deferred, message: "no leader", change: func(s *scope) { kill(s, "m1"); s.workload.MembersErr = errors.New("no leader") }},
-		{name: "marked unhealthy before Cluster API found its ready Node", servers: 3, reason: deferred, message: "compare their provider IDs", change: func(s *scope) {
-			// After a restore, the cluster was unreachable for longer than the startup timeout.
-			for name, machine := range s.Machines {
-				machine.Status.NodeRef = clusterv1.MachineNodeReference{}
-				markUnhealthy(s, name)
-				conditions.Set(machine, metav1.Condition{
-					Type: clusterv1.MachineHealthCheckSucceededCondition, Status: metav1.ConditionFalse, Reason: clusterv1.MachineHealthCheckNodeStartupTimeoutReason,
-				})
-			}
-		}},
+		{
+			name:    "etcd not readable",
+			servers: 3,
+			reason:  deferred,
+			message: "no leader",
+			change:  func(s *scope) { kill(s, "m1"); s.workload.MembersErr = errors.New("no leader") },
+		},
+		{
+			name: "marked unhealthy before Cluster API found its ready Node", servers: 3, reason: deferred, message: "compare their provider IDs",
+			change: func(s *scope) {
+				// After a restore, the cluster was unreachable for longer than the startup timeout.
+				for name, machine := range s.Machines {
+					machine.Status.NodeRef = clusterv1.MachineNodeReference{}
+					markUnhealthy(s, name)
+					conditions.Set(machine, metav1.Condition{
+						Type: clusterv1.MachineHealthCheckSucceededCondition, Status: metav1.ConditionFalse, Reason: clusterv1.MachineHealthCheckNodeStartupTimeoutReason,
+					})
+				}
+			},
+		},
 		{name: "no other server is ready", servers: 3, reason: cannot, message: "no other server", change: func(s *scope) {
 			for name := range s.Machines {
 				setNode(s, name, corev1.NodeReady, corev1.ConditionFalse)
@@ -197,9 +217,18 @@ func TestDecide_CountsTheRetriesOfARemediation(t *testing.T) {
 		{name: "a replacement fails", record: remediationRecord("x", time.Minute, 0), count: 1},
 		{name: "a later replacement fails", record: remediationRecord("x", time.Minute, 4), count: 5},
 		{name: "a failure after the default healthy period is not a retry", record: remediationRecord("x", time.Hour, 4)},
-		{name: "a failure after minHealthyPeriodSeconds is not a retry", record: remediationRecord("x", 10*time.Minute, 4), spec: controlplanev1.RemediationSpec{MinHealthyPeriodSeconds: new(int32(600))}},
+		{
+			name:   "a failure after minHealthyPeriodSeconds is not a retry",
+			record: remediationRecord("x", 10*time.Minute, 4),
+			spec:   controlplanev1.RemediationSpec{MinHealthyPeriodSeconds: new(int32(600))},
+		},
 		{name: "a replacement that never got a Node is always a retry", record: remediationRecord("x", 2*time.Hour, 4), noNode: true, count: 5},
-		{name: "a replacement that failed early is a retry, however late it is remediated", record: remediationRecord("x", 2*time.Hour, 4), since: 2*time.Hour - time.Minute, count: 5},
+		{
+			name:   "a replacement that failed early is a retry, however late it is remediated",
+			record: remediationRecord("x", 2*time.Hour, 4),
+			since:  2*time.Hour - time.Minute,
+			count:  5,
+		},
 		{
 			name: "waiting does not reset maxRetry", record: remediationRecord("x", 2*time.Hour, 2), since: 2*time.Hour - time.Minute,
 			spec: controlplanev1.RemediationSpec{MaxRetry: new(int32(2))}, reason: controlplanev1.CannotBeRemediatedReason,
@@ -208,14 +237,35 @@ func TestDecide_CountsTheRetriesOfARemediation(t *testing.T) {
 			name: "the user corrects the spec after the last retry", record: remediationRecord("x", time.Minute, 2), version: "v1.36.4+k3s1",
 			spec: controlplanev1.RemediationSpec{MaxRetry: new(int32(2)), RetryPeriodSeconds: new(int32(600))},
 		},
-		{name: "within the retry period", record: remediationRecord("x", time.Minute, 0), spec: controlplanev1.RemediationSpec{RetryPeriodSeconds: new(int32(90))}, wait: 30 * time.Second, reason: controlplanev1.RemediationDeferredReason},
-		{name: "after the retry period", record: remediationRecord("x", time.Minute, 0), spec: controlplanev1.RemediationSpec{RetryPeriodSeconds: new(int32(60))}, count: 1},
+		{
+			name:   "within the retry period",
+			record: remediationRecord("x", time.Minute, 0),
+			spec:   controlplanev1.RemediationSpec{RetryPeriodSeconds: new(int32(90))},
+			wait:   30 * time.Second,
+			reason: controlplanev1.RemediationDeferredReason,
+		},
+		{
+			name:   "after the retry period",
+			record: remediationRecord("x", time.Minute, 0),
+			spec:   controlplanev1.RemediationSpec{RetryPeriodSeconds: new(int32(60))},
+			count:  1,
+		},
 		{name: "maxRetry reached", record: remediationRecord("x", time.Minute, 1), spec: controlplanev1.RemediationSpec{MaxRetry: new(int32(2))}, count: 2},
-		{name: "maxRetry exceeded", record: remediationRecord("x", time.Minute, 2), spec: controlplanev1.RemediationSpec{MaxRetry: new(int32(2))}, reason: controlplanev1.CannotBeRemediatedReason},
+		{
+			name:   "maxRetry exceeded",
+			record: remediationRecord("x", time.Minute, 2),
+			spec:   controlplanev1.RemediationSpec{MaxRetry: new(int32(2))},
+			reason: controlplanev1.CannotBeRemediatedReason,
+		},
 		{name: "maxRetry 0 allows the first remediation", spec: controlplanev1.RemediationSpec{MaxRetry: new(int32(0))}},
 		{name: "malformed annotation", record: "{", count: 0},
 		{name: "the count of a pending remediation is carried over", pending: remediationRecord("other", time.Minute, 3), count: 3},
-		{name: "a remediation interrupted before the deletion is not counted twice", pending: remediationRecord("m1", time.Minute, 3), record: remediationRecord("x", 2*time.Minute, 0), count: 1},
+		{
+			name:    "a remediation interrupted before the deletion is not counted twice",
+			pending: remediationRecord("m1", time.Minute, 3),
+			record:  remediationRecord("x", 2*time.Minute, 0),
+			count:   1,
+		},
 	}
 	for _, tc := range cases {
 		t.Run(tc.name, func(t *testing.T) {

@@ -27,7 +27,13 @@ func TestRestoredCondition_ExplainsASilentEndpoint(t *testing.T) {
 		// says are parts of the message. Without any, the endpoint must not be mentioned.
 		says []string
 	}{
-		"the lost Machines exist": {func(*scope) {}, []string{"does not start while K3s is running on the previous Machines m0, m1, m2", saveFirst, "If K3s is running on Machine mr", "delete machine -n ns m0 m1 m2"}},
+		"the lost Machines exist": {
+			func(*scope) {},
+			[]string{
+				"does not start while K3s is running on the previous Machines m0, m1, m2", saveFirst,
+				"If K3s is running on Machine mr", "delete machine -n ns m0 m1 m2",
+			},
+		},
 		"the provider reports a stopped machine": {func(s *scope) {
 			s.Machines["m1"].Status.Conditions = []metav1.Condition{
 				{Type: clusterv1.MachineInfrastructureReadyCondition, Status: metav1.ConditionFalse, Message: "* Container m1\n  is not running"},

@@ -357,7 +357,8 @@ func TestReportRestore_ReportsProgress(t *testing.T) {
 			s.ControlPlane.Spec.Restore = controlplanev1.RestoreSpec{}
 			r.reportRestore(s, &p)
 			inProgress := tc.restore != nil && tc.restore.Result == ""
-			assert.Equal(t, inProgress, conditions.Has(s.ControlPlane, controlplanev1.RestoredCondition), "a restore in progress continues after spec.restore is removed")
+			hasCondition := conditions.Has(s.ControlPlane, controlplanev1.RestoredCondition)
+			assert.Equal(t, inProgress, hasCondition, "a restore in progress continues after spec.restore is removed")
 		})
 	}
 }

@@ -176,7 +176,8 @@ func planReplacementOfHeldServers(s *scope, p *plan) {
 	case replacement == nil:
 		p.planCreate(s, scaleUp, machines.Creation{}, mayReplaceHeldServers...)
 	default:
-		p.waitFor(removeMember, refusal.New(machines.ServerNotReadyReason, "Waiting for Machine %s to join etcd and become reachable at the endpoint", replacement.Name))
+		joining := refusal.New(machines.ServerNotReadyReason, "Waiting for Machine %s to join etcd and become reachable at the endpoint", replacement.Name)
+		p.waitFor(removeMember, joining)
 		if s.IsOverdue(replacement, replacement.CreationTimestamp.Time, s.now) && !s.workload.RefusedByServer() {
 			// Do not delete the new server automatically, because it may already be an etcd voter.
 			p.waitFor(removeMember, refusal.New(machines.ServerOverdueReason, "If Machine %s cannot join etcd, correct the cause and delete that Machine. "+

@@ -69,7 +69,12 @@ func TestDecide_ScalesUpOnlyWhenPreflightChecksPass(t *testing.T) {
 				Name: "gone", Annotations: map[string]string{k3s.EtcdRemovedNodeNameAnnotation: "gone-12345678"},
 			}}
 		}},
-		{name: "voter unhealthy", servers: 3, change: func(s *scope) { setNode(s, "m2", k3s.EtcdIsVoterCondition, corev1.ConditionFalse) }, waits: "m2 is not healthy"},
+		{
+			name:    "voter unhealthy",
+			servers: 3,
+			change:  func(s *scope) { setNode(s, "m2", k3s.EtcdIsVoterCondition, corev1.ConditionFalse) },
+			waits:   "m2 is not healthy",
+		},
 		{name: "external datastore needs no etcd", servers: 1, create: true, change: useDatabase},
 	}
 	for _, tc := range cases {
@@ -255,8 +260,18 @@ func TestDecide_SpreadsServersOverFailureDomains(t *testing.T) {
 	}{
 		{name: "no failure domains", servers: []string{""}, want: []string{""}},
 		{name: "the first server", domains: []clusterv1.FailureDomain{domain("a", false), domain("b", true)}, want: []string{"b"}},
-		{name: "the emptiest domain", domains: []clusterv1.FailureDomain{domain("a", true), domain("b", true), domain("c", true)}, servers: []string{"a", "c"}, want: []string{"b"}},
-		{name: "a worker-only domain is skipped", domains: []clusterv1.FailureDomain{domain("a", true), domain("b", false)}, servers: []string{"a"}, want: []string{"a"}},
+		{
+			name:    "the emptiest domain",
+			domains: []clusterv1.FailureDomain{domain("a", true), domain("b", true), domain("c", true)},
+			servers: []string{"a", "c"},
+			want:    []string{"b"},
+		},
+		{
+			name:    "a worker-only domain is skipped",
+			domains: []clusterv1.FailureDomain{domain("a", true), domain("b", false)},
+			servers: []string{"a"},
+			want:    []string{"a"},
+		},
 		{name: "a withdrawn domain is skipped", domains: []clusterv1.FailureDomain{domain("a", true)}, servers: []string{"gone"}, want: []string{"a"}},
 		{
 			name: "outdated servers don't count", domains: []clusterv1.FailureDomain{domain("a", true), domain("b", true)}, servers: []string{"a", "b", "b"},
@@ -303,7 +318,12 @@ func TestDecide_RollsOutWithinMaxSurge(t *testing.T) {
 		{name: "maxSurge 1: no deletion while an updated server is not ready", servers: 4, surge: 1, change: func(s *scope) {
 			setNode(s, "m3", corev1.NodeReady, corev1.ConditionFalse)
 		}},
-		{name: "maxSurge 0: no deletion while an updated server is not ready", servers: 3, surge: 0, change: func(s *scope) { setNode(s, "m2", corev1.NodeReady, corev1.ConditionFalse) }},
+		{
+			name:    "maxSurge 0: no deletion while an updated server is not ready",
+			servers: 3,
+			surge:   0,
+			change:  func(s *scope) { setNode(s, "m2", corev1.NodeReady, corev1.ConditionFalse) },
+		},
 		{name: "no deletion if no replacement can be created", servers: 3, surge: 0, change: func(s *scope) { s.Template = nil }},
 		{name: "a dead server is deleted, because it prevents the replacement from joining", servers: 4, surge: 1, delete: true, change: func(s *scope) {
 			neverJoined(s, "m3")

@@ -126,10 +126,14 @@ func TestNewUpdate_SwitchesAServerToItsOwnFolder(t *testing.T) {
 	settings := s.newUpdate(s.Machines["m0"]).Settings
 	require.NotNil(t, settings)
 	current := &s.Configs["m0"].Spec
-	update := rendered.Update{Current: current, Desired: settings.Apply(current), DesiredSnapshots: *settings.SnapshotDefaults, Endpoint: k3s.EndpointOf(s.Cluster)}
+	update := rendered.Update{
+		Current: current, Desired: settings.Apply(current),
+		DesiredSnapshots: *settings.SnapshotDefaults, Endpoint: k3s.EndpointOf(s.Cluster),
+	}
 	files, err := update.Files(t.Context(), nil, []byte("etcd-s3: true\netcd-s3-bucket: snapshots\n"))
 	require.NoError(t, err)
-	assert.YAMLEq(t, "{etcd-s3: true, etcd-s3-bucket: snapshots, etcd-s3-retention: 15, etcd-s3-folder: "+snapshot.FolderOf(s.ControlPlane)+"}", string(files[0].Content))
+	wantConfig := "{etcd-s3: true, etcd-s3-bucket: snapshots, etcd-s3-retention: 15, etcd-s3-folder: " + snapshot.FolderOf(s.ControlPlane) + "}"
+	assert.YAMLEq(t, wantConfig, string(files[0].Content))
 
 	scheme := runtime.NewScheme()
 	require.NoError(t, bootstrapv1.AddToScheme(scheme))

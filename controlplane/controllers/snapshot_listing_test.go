@@ -135,7 +135,8 @@ func TestEnqueueAnnouncements_LimitsAClusterToOneListPerSecond(t *testing.T) {
 		for i := range 100 {
 			before := s.workload.Nodes["m0"].DeepCopy()
 			announceSnapshots(s, "m0", "local", testTime.Add(time.Duration(i)*time.Second))
-			enqueueAnnouncements(client.ObjectKeyFromObject(s.Cluster)).Update(t.Context(), event.UpdateEvent{ObjectOld: before, ObjectNew: s.workload.Nodes["m0"]}, queue)
+			announcement := event.UpdateEvent{ObjectOld: before, ObjectNew: s.workload.Nodes["m0"]}
+			enqueueAnnouncements(client.ObjectKeyFromObject(s.Cluster)).Update(t.Context(), announcement, queue)
 			time.Sleep(110 * time.Millisecond)
 			if synctest.Wait(); queue.Len() > 0 {
 				request, _ := queue.Get()

@@ -44,8 +44,16 @@ func TestSnapshotsCondition_ReportsTheLastUsableSnapshot(t *testing.T) {
 		{"in the bucket", []func(*scope){useBucket, snapshots(snapshotAged("a", inBucket, time.Hour))}, yes, clusterv1.UpToDateReason, ""},
 		{"only on disks", []func(*scope){snapshots(snapshotAged("a", onDisk, time.Hour))}, yes, controlplanev1.SnapshotsOnServersReason, "etcdSnapshots.s3"},
 		{"too old", []func(*scope){snapshots(snapshotAged("a", onDisk, 25*time.Hour))}, no, controlplanev1.SnapshotOverdueReason, "last known snapshot is a,"},
-		{"uploads to the bucket have stopped", []func(*scope){useBucket, snapshots(snapshotAged("new", onDisk, time.Hour), snapshotAged("old", inBucket, 25*time.Hour))}, no, controlplanev1.SnapshotOverdueReason, "old"},
-		{"no upload to the bucket ever succeeded", []func(*scope){useBucket, initialized(48 * time.Hour), snapshots(snapshotAged("new", onDisk, time.Hour))}, no, controlplanev1.SnapshotOverdueReason, "No snapshot"},
+		{
+			"uploads to the bucket have stopped",
+			[]func(*scope){useBucket, snapshots(snapshotAged("new", onDisk, time.Hour), snapshotAged("old", inBucket, 25*time.Hour))},
+			no, controlplanev1.SnapshotOverdueReason, "old",
+		},
+		{
+			"no upload to the bucket ever succeeded",
+			[]func(*scope){useBucket, initialized(48 * time.Hour), snapshots(snapshotAged("new", onDisk, time.Hour))},
+			no, controlplanev1.SnapshotOverdueReason, "No snapshot",
+		},
 		{"the servers with the latest snapshots were just replaced", []func(*scope){initialized(48 * time.Hour), func(s *scope) {
 			s.Machines["m2"].CreationTimestamp = metav1.NewTime(testTime.Add(-time.Hour))
 		}}, yes, controlplanev1.SnapshotPendingReason, "0 */12 * * *"},
@@ -57,11 +65,19 @@ func TestSnapshotsCondition_ReportsTheLastUsableSnapshot(t *testing.T) {
 				machine.CreationTimestamp = metav1.NewTime(testTime.Add(-time.Hour))
 			}
 		}}, yes, controlplanev1.SnapshotPendingReason, "0 */12 * * *"},
-		{"just restored from an old snapshot", []func(*scope){useBucket, initialized(time.Hour), snapshots(snapshotAged("old", inBucket, 48*time.Hour))}, yes, clusterv1.UpToDateReason, ""},
+		{
+			"just restored from an old snapshot",
+			[]func(*scope){useBucket, initialized(time.Hour), snapshots(snapshotAged("old", inBucket, 48*time.Hour))},
+			yes, clusterv1.UpToDateReason, "",
+		},
 		{"a shorter schedule", []func(*scope){snapshots(snapshotAged("a", onDisk, 3*time.Hour)), func(s *scope) {
 			s.ControlPlane.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.Schedule = "0 * * * *"
 		}}, no, controlplanev1.SnapshotOverdueReason, "0 * * * *"},
-		{"unreachable", []func(*scope){snapshots(snapshotAged("a", onDisk, 25*time.Hour)), func(s *scope) { s.workload.NodesErr = errors.New("down") }}, unknown, controlplanev1.ConnectionDownReason, "a, taken at"},
+		{
+			"unreachable",
+			[]func(*scope){snapshots(snapshotAged("a", onDisk, 25*time.Hour)), func(s *scope) { s.workload.NodesErr = errors.New("down") }},
+			unknown, controlplanev1.ConnectionDownReason, "a, taken at",
+		},
 		{"disabled", []func(*scope){func(s *scope) {
 			s.ControlPlane.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.Disabled = new(true)
 		}}, yes, clusterv1.UpToDateReason, "no scheduled snapshots"},

@@ -24,10 +24,17 @@ func TestClusterctlSteps_InstallsWhatIsMissingAndKeepsARelease(t *testing.T) {
 		options   options
 		want, err string
 	}{
-		"a new cluster":         {want: "[[init --core=cluster-api:v1.14.2 " + own + "]]"},
-		"a second run":          {installed: with(version), options: options{infrastructure: []string{"aws:v2.1.0"}}, want: "[[upgrade apply " + own + "]]"},
-		"one more provider":     {installed: with(version), options: options{infrastructure: []string{"docker"}}, want: "[[upgrade apply " + own + "] [init --infrastructure=docker:v1.13.0]]"},
-		"existing hosts":        {options: options{infrastructure: []string{"k3s"}}, want: "[[init --core=cluster-api:v1.14.2 " + own + " --infrastructure=k3s:" + version + "]]"},
+		"a new cluster": {want: "[[init --core=cluster-api:v1.14.2 " + own + "]]"},
+		"a second run":  {installed: with(version), options: options{infrastructure: []string{"aws:v2.1.0"}}, want: "[[upgrade apply " + own + "]]"},
+		"one more provider": {
+			installed: with(version),
+			options:   options{infrastructure: []string{"docker"}},
+			want:      "[[upgrade apply " + own + "] [init --infrastructure=docker:v1.13.0]]",
+		},
+		"existing hosts": {
+			options: options{infrastructure: []string{"k3s"}},
+			want:    "[[init --core=cluster-api:v1.14.2 " + own + " --infrastructure=k3s:" + version + "]]",
+		},
 		"a release":             {installed: with("v0.7.0"), err: "REPLACE=1"},
 		"a release, on request": {installed: with("v0.7.0"), options: options{replace: true}, want: "[[upgrade apply " + own + "]]"},
 	} {

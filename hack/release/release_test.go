@@ -44,8 +44,8 @@ func TestRelease_IsTheSameBytesEachTime(t *testing.T) {
 		runs = append(runs, contents(t, dir))
 	}
 	for _, name := range []string{
-		BootstrapComponents, ControlPlaneComponents, InfrastructureComponents, MetadataFile, MonitoringFile, Metal3RBACFile, K0smotronRBACFile, HostedRBACFile, NetworkPolicyFile, SBOMFile,
-		SelfManagementFile,
+		BootstrapComponents, ControlPlaneComponents, InfrastructureComponents, MetadataFile,
+		MonitoringFile, Metal3RBACFile, K0smotronRBACFile, HostedRBACFile, NetworkPolicyFile, SBOMFile, SelfManagementFile,
 		pluginFile("clusterctl-k3s", here, archiveSuffix), pluginFile("clusterctl-rollout", here, archiveSuffix),
 	} {
 		assert.Contains(t, runs[0], name)

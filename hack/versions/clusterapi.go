@@ -10,7 +10,8 @@ import (
 // clusterAPIVersions matches the version of Cluster API or its docker provider where a page installs or downloads it. The group is
 // the text before the version.
 var clusterAPIVersions = regexp.MustCompile(
-	`((?:--core cluster-api|--infrastructure docker):|provider="(?:cluster-api|infrastructure-docker)" version="|/cluster-api/(?:releases/download/)?)v1\.\d+\.\d+`)
+	`((?:--core cluster-api|--infrastructure docker):|provider="(?:cluster-api|infrastructure-docker)" version="|` +
+		`/cluster-api/(?:releases/download/)?)v1\.\d+\.\d+`)
 
 // requiredClusterAPI returns the version of Cluster API in a checkout's go.mod.
 func requiredClusterAPI(root string) (string, error) {

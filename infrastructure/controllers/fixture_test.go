@@ -94,7 +94,9 @@ func (f *fixture) meta(name string) metav1.ObjectMeta {
 
 func (f *fixture) secret() *corev1.Secret {
 	return &corev1.Secret{
-		ObjectMeta: f.meta("ssh"), Type: infrav1.SecretType, StringData: map[string]string{infrav1.PrivateKeyKey: f.key.PEM, infrav1.KnownHostsKey: "* " + f.key.Line},
+		ObjectMeta: f.meta("ssh"),
+		Type:       infrav1.SecretType,
+		StringData: map[string]string{infrav1.PrivateKeyKey: f.key.PEM, infrav1.KnownHostsKey: "* " + f.key.Line},
 	}
 }
 

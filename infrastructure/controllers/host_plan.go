@@ -153,7 +153,8 @@ func (s *hostScope) followDisk(disk hostops.Report) hostResult {
 }
 
 func quarantine(c claim.Claim, cause *refusal.Error) hostResult {
-	return hostResult{c, infrav1.HostQuarantined, refusal.New(cause.Reason, "%s. Until it is cleaned, the host may have the cluster's keys and run K3s", cause.Message)}
+	warning := refusal.New(cause.Reason, "%s. Until it is cleaned, the host may have the cluster's keys and run K3s", cause.Message)
+	return hostResult{c, infrav1.HostQuarantined, warning}
 }
 
 // pendingDeletion returns a problem if the object of a claimed host is being deleted, which waits for its machine.

@@ -156,7 +156,8 @@ func (p *Provider) provision(ctx context.Context, s *machineScope) error {
 	case !s.owner.DeletionTimestamp.IsZero():
 		return refusal.Wait(clusterv1.DeletingReason, "Machine %s is being deleted", s.owner.Name)
 	case s.machine.Spec.Host == "" && s.owner.Spec.ProviderID != "":
-		return refusal.New(infrav1.ClaimLostReason, "Machine %s has already run on a host. Set spec.host and spec.providerID again, or delete the Machine", s.owner.Name)
+		return refusal.New(infrav1.ClaimLostReason, "Machine %s has already run on a host. "+
+			"Set spec.host and spec.providerID again, or delete the Machine", s.owner.Name)
 	case s.machine.Spec.Host == "":
 		return p.acquireHost(ctx, s)
 	case !s.claimRead():

@@ -72,5 +72,6 @@ func waitForCleanup(host *infrav1.KThreesSSHHost, remaining time.Duration) *refu
 	if remaining <= 0 {
 		return nil
 	}
-	return refusal.Wait(clusterv1.DeletingReason, "Waiting up to %.0f minutes for the cleanup of host %s", cleanupTimeout.Minutes(), describe(host)).RetryIn(remaining)
+	wait := refusal.Wait(clusterv1.DeletingReason, "Waiting up to %.0f minutes for the cleanup of host %s", cleanupTimeout.Minutes(), describe(host))
+	return wait.RetryIn(remaining)
 }

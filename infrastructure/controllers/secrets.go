@@ -45,7 +45,8 @@ func (p *Provider) readTarget(ctx context.Context, host *infrav1.KThreesSSHHost)
 }
 
 func unreadableSecret(host *infrav1.KThreesSSHHost, err error) *refusal.Error {
-	return refusal.New(infrav1.SecretInvalidReason, "Failed to read Secret %s: %s. Create it, or correct spec.secretName", host.Spec.SecretName, text.APIError(err))
+	return refusal.New(infrav1.SecretInvalidReason, "Failed to read Secret %s: %s. "+
+		"Create it, or correct spec.secretName", host.Spec.SecretName, text.APIError(err))
 }
 
 // secretNames is a cache that holds the names and finalizers of the SSH Secrets, and nothing else. The manager's cache has only Secrets

@@ -76,7 +76,8 @@ func TestConvert_MakesImplicitBehaviorExplicit(t *testing.T) {
 
 // Edits made in the other API version are kept, and all other fields are restored.
 func TestConvert_RestoresOnlyWhatWasNotChanged(t *testing.T) {
-	old := config(t, "v1beta2", `{version: v1.33.5+k3s1, serverConfig: {httpsListenPort: "06443", advertisePort: "06444", clusterCidr: "10.42.0.0/16, fd00::/56"}}`)
+	const oldSpec = `{version: v1.33.5+k3s1, serverConfig: {httpsListenPort: "06443", advertisePort: "06444", clusterCidr: "10.42.0.0/16, fd00::/56"}}`
+	old := config(t, "v1beta2", oldSpec)
 	stored := mustConvert(t, old, hub)
 	require.NoError(t, unstructured.SetNestedField(stored.Object, int64(7443), "spec", "serverConfig", "httpsListenPort"))
 

@@ -28,7 +28,8 @@ func controlPlaneJSON(version, spec string) string {
 
 // post sends a review without holding all of it in memory.
 func post(w http.ResponseWriter, version string, objects ...string) {
-	parts := []io.Reader{strings.NewReader(`{"apiVersion":"apiextensions.k8s.io/v1","request":{"uid":"1","desiredAPIVersion":"controlplane.cluster.x-k8s.io/` + version + `","objects":[`)}
+	opening := `{"apiVersion":"apiextensions.k8s.io/v1","request":{"uid":"1","desiredAPIVersion":"controlplane.cluster.x-k8s.io/` + version + `","objects":[`
+	parts := []io.Reader{strings.NewReader(opening)}
 	for _, object := range objects {
 		parts = append(parts, strings.NewReader(object), strings.NewReader(","))
 	}
@@ -109,7 +110,12 @@ func peakMemory(call func()) (peak uint64) {
 }
 
 func FuzzConvert_StoredObject(f *testing.F) {
-	for _, annotation := range []string{"null", `{"v1beta2":[{"path":["spec","kthreesConfigSpec","files","-1:"]}]}`, `{"v1beta4":[{"path":["spec","replicas"],"original":"a"}]}`} {
+	annotations := []string{
+		"null",
+		`{"v1beta2":[{"path":["spec","kthreesConfigSpec","files","-1:"]}]}`,
+		`{"v1beta4":[{"path":["spec","replicas"],"original":"a"}]}`,
+	}
+	for _, annotation := range annotations {
 		f.Add(`{"kthreesConfigSpec":{"files":[{"path":"/a"}]},"rollout":{"after":"2026-12-17T21:00:00z"},"rolloutAfter":"9999-12-31T23:59:59-01:00"}`, annotation)
 	}
 	f.Fuzz(func(t *testing.T, spec, annotation string) {

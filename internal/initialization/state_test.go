@@ -80,12 +80,16 @@ func TestOf(t *testing.T) {
 		phase   initialization.Phase
 		machine string
 	}{
-		"a new cluster":                            {nil, initialization.NotStarted, ""},
-		"its first server has no data yet":         {changes{server("m0", true)}, initialization.NotStarted, ""},
-		"the first server has the order":           {changes{recorded(`{"machine":"m0"}`), server("m0", true)}, initialization.Starting, "m0"},
-		"the first server boots":                   {changes{recorded(`{"machine":"m0"}`), server("m0", false)}, initialization.Starting, "m0"},
-		"and is being given up":                    {changes{recorded(`{"machine":"m0","abandoned":true}`), server("m0", false)}, initialization.Starting, "m0"},
-		"it answers after it was given up":         {changes{recorded(`{"machine":"m0","abandoned":true}`), server("m0", false), late("m0")}, initialization.Starting, "m0"},
+		"a new cluster":                    {nil, initialization.NotStarted, ""},
+		"its first server has no data yet": {changes{server("m0", true)}, initialization.NotStarted, ""},
+		"the first server has the order":   {changes{recorded(`{"machine":"m0"}`), server("m0", true)}, initialization.Starting, "m0"},
+		"the first server boots":           {changes{recorded(`{"machine":"m0"}`), server("m0", false)}, initialization.Starting, "m0"},
+		"and is being given up":            {changes{recorded(`{"machine":"m0","abandoned":true}`), server("m0", false)}, initialization.Starting, "m0"},
+		"it answers after it was given up": {
+			changes{recorded(`{"machine":"m0","abandoned":true}`), server("m0", false), late("m0")},
+			initialization.Starting,
+			"m0",
+		},
 		"it was given up and is gone":              {changes{recorded(`{"machine":"m0","abandoned":true}`)}, initialization.NotStarted, ""},
 		"and another one was made":                 {changes{recorded(`{"machine":"m0","abandoned":true}`), server("m1", true)}, initialization.NotStarted, ""},
 		"it is missing, maybe from a backup":       {changes{recorded(`{"machine":"m0"}`)}, initialization.Lost, ""},
@@ -106,8 +110,16 @@ func TestOf(t *testing.T) {
 		"a snapshot is to be restored":             {changes{restore}, initialization.Lost, ""},
 		"and the user allows an empty cluster":     {changes{restore, allowed}, initialization.Lost, ""},
 		"the restored server boots":                {changes{recorded(restoring), server("m0", false), server("m1", false)}, initialization.Restoring, "m1"},
-		"and serves":                               {changes{recorded(`{"machine":"m1","served":true,"restore":{}}`), server("m1", false)}, initialization.Served, ""},
-		"the restore was refused":                  {changes{recorded(`{"served":true,"restore":{"result":"Refused"}}`), server("m0", false)}, initialization.Served, ""},
+		"and serves": {
+			changes{recorded(`{"machine":"m1","served":true,"restore":{}}`), server("m1", false)},
+			initialization.Served,
+			"",
+		},
+		"the restore was refused": {
+			changes{recorded(`{"served":true,"restore":{"result":"Refused"}}`), server("m0", false)},
+			initialization.Served,
+			"",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			state := initialization.Of(facts(tc.facts...))

@@ -68,7 +68,9 @@ func TestConfirmsRecords_OnlyForTheSameOutage(t *testing.T) {
 
 	machine.Status.Conditions = []metav1.Condition{{Type: controlplanev1.MachineLocalVolumesRecordedCondition, LastTransitionTime: metav1.NewTime(confirmed)}}
 	for later, want := range map[time.Duration]bool{-time.Hour: true, time.Minute: true, time.Hour: false} {
-		cluster.Status.Conditions = []metav1.Condition{{Type: clusterv1.ClusterRemoteConnectionProbeCondition, LastTransitionTime: metav1.NewTime(confirmed.Add(later))}}
+		cluster.Status.Conditions = []metav1.Condition{{
+			Type: clusterv1.ClusterRemoteConnectionProbeCondition, LastTransitionTime: metav1.NewTime(confirmed.Add(later)),
+		}}
 		assert.Equal(t, want, ConfirmsRecords(cluster, machine), "Cluster API's connection changed %s later", later)
 	}
 }

@@ -105,7 +105,8 @@ func isUsedUp(pod *corev1.Pod, image string, now time.Time) bool {
 func startError(pod *corev1.Pod, image string, now time.Time) error {
 	for _, container := range pod.Status.ContainerStatuses {
 		if ended := container.State.Terminated; ended != nil {
-			return fmt.Errorf("the Pod's container ended (%s, exit code %d). Make sure that image %s has sleep and nsenter, and that the host allows privileged containers",
+			return fmt.Errorf("the Pod's container ended (%s, exit code %d). "+
+				"Make sure that image %s has sleep and nsenter, and that the host allows privileged containers",
 				detail(ended.Reason, ended.Message), ended.ExitCode, image)
 		}
 		switch waiting := ptr.Deref(container.State.Waiting, corev1.ContainerStateWaiting{}); waiting.Reason {

@@ -43,7 +43,10 @@ func TestCompare_ClassifiesEveryReason(t *testing.T) {
 			s.Infrastructure = &unstructured.Unstructured{}
 			s.Infrastructure.SetAnnotations(map[string]string{clusterv1.TemplateClonedFromNameAnnotation: "a", clusterv1.TemplateClonedFromGroupKindAnnotation: "A"})
 		}, replace("spec.machineTemplate.spec.infrastructureRef")},
-		"rollout.after":                           {func(sp *spec, _ *Server) { sp.Rollout.After = metav1.NewTime(now.Add(-time.Hour)) }, restart("spec.rollout.after")},
+		"rollout.after": {
+			func(sp *spec, _ *Server) { sp.Rollout.After = metav1.NewTime(now.Add(-time.Hour)) },
+			restart("spec.rollout.after"),
+		},
 		"previous CAs":                            {func(_ *spec, s *Server) { s.PreviousCAs = true }, restart("spec.rollout.rotateCAsAfter")},
 		"certificates that a restart renews":      {func(sp *spec, s *Server) { expires(89, sp, s) }, restart(RenewalField)},
 		"certificates that no restart renews yet": {change: func(sp *spec, s *Server) { expires(91, sp, s) }},

@@ -121,7 +121,8 @@ func addHooks(ctx context.Context, mgr ctrl.Manager, o *options) error {
 
 // newClusterCache returns a ClusterCache for the workload clusters whose control plane belongs to this provider.
 func newClusterCache(ctx context.Context, mgr ctrl.Manager, o *options) (clustercache.ClusterCache, error) {
-	clusterCache, err := connections.SetupWithManager(ctx, mgr, connectionOptions(mgr.GetClient(), o), controller.Options{MaxConcurrentReconciles: 10 * o.concurrency})
+	cacheOptions := controller.Options{MaxConcurrentReconciles: 10 * o.concurrency}
+	clusterCache, err := connections.SetupWithManager(ctx, mgr, connectionOptions(mgr.GetClient(), o), cacheOptions)
 	if err != nil {
 		return nil, fmt.Errorf("setting up access to workload clusters: %w", err)
 	}

@@ -65,9 +65,11 @@ func parseFlags(args []string) (*options, error) {
 	fs.DurationVar(&o.renewDeadline, "leader-elect-renew-deadline", 40*time.Second, "How long the leader tries to renew its lease before it exits.")
 	fs.DurationVar(&o.retryPeriod, "leader-elect-retry-period", 5*time.Second, "The interval between attempts to acquire or renew the lease.")
 	fs.StringVar(&o.namespace, "namespace", "", "The namespace to watch. If empty, all namespaces are watched.")
-	fs.StringVar(&o.watchFilter, "watch-filter", "", "Reconcile only objects whose cluster.x-k8s.io/watch-filter label has this value. If empty, all objects are reconciled.")
+	fs.StringVar(&o.watchFilter, "watch-filter", "", "Reconcile only objects whose cluster.x-k8s.io/watch-filter label has this value. "+
+		"If empty, all objects are reconciled.")
 	fs.StringVar(&o.healthAddr, "health-addr", ":9440", "The address that the health and readiness endpoints bind to.")
-	fs.IntVar(&o.webhookPort, "webhook-port", 9443, "The port of the conversion webhook and the in-place update hooks. Set to 0 to disable both if the CRDs have only the current API version.")
+	fs.IntVar(&o.webhookPort, "webhook-port", 9443, "The port of the conversion webhook and the in-place update hooks. "+
+		"Set to 0 to disable both if the CRDs have only the current API version.")
 	fs.StringVar(&o.webhookCertDir, "webhook-cert-dir", "/tmp/k8s-webhook-server/serving-certs/",
 		"The directory with the webhook's tls.crt and tls.key. The webhook starts when both files exist.")
 	fs.IntVar(&o.concurrency, "concurrency", 10,

@@ -37,7 +37,9 @@ func (t *tolerantCache) create(config *rest.Config, options cache.Options) (cach
 		return nil, fmt.Errorf("creating the client for the cache: %w", err)
 	}
 	newInformer := options.NewInformer
-	options.NewInformer = func(source toolscache.ListerWatcher, example runtime.Object, resync time.Duration, indexers toolscache.Indexers) toolscache.SharedIndexInformer {
+	options.NewInformer = func(
+		source toolscache.ListerWatcher, example runtime.Object, resync time.Duration, indexers toolscache.Indexers,
+	) toolscache.SharedIndexInformer {
 		kind, _ := apiutil.GVKForObject(example, options.Scheme) // The cache has already resolved the kind.
 		_, isUnstructured := example.(runtime.Unstructured)
 		_, isMetadata := example.(*metav1.PartialObjectMetadata)

@@ -61,7 +61,8 @@ func (s *webhookServer) Start(ctx context.Context) error {
 	if !s.hasCertificate() {
 		klog.Warningf("Waiting for the webhook's certificate in %s. Until it exists, objects cannot be converted between %s "+
 			"and older API versions. Install this release's manifests, which provide the certificate. "+
-			"If the CRDs have no older API version, you can disable the webhook with --webhook-port=0 instead", s.options.webhookCertDir, bootstrapv1.GroupVersion.Version)
+			"If the CRDs have no older API version, you can disable the webhook with --webhook-port=0 instead",
+			s.options.webhookCertDir, bootstrapv1.GroupVersion.Version)
 		exists := func(context.Context) (bool, error) { return s.hasCertificate(), nil }
 		if wait.PollUntilContextCancel(ctx, certificatePoll, false, exists) != nil {
 			return nil //nolint:nilerr // The manager is stopping.

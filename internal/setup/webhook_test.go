@@ -101,8 +101,10 @@ func TestWebhookServer_IsUnreadyWithoutACertificateThatItNeeds(t *testing.T) {
 			for _, plural := range []string{"kthreesconfigs", "kthreesconfigtemplates"} {
 				crds.WithObjects(&apiextensionsv1.CustomResourceDefinition{
 					ObjectMeta: metav1.ObjectMeta{Name: plural + ".bootstrap.cluster.x-k8s.io"},
-					Spec:       apiextensionsv1.CustomResourceDefinitionSpec{Conversion: &apiextensionsv1.CustomResourceConversion{Strategy: apiextensionsv1.WebhookConverter}},
-					Status:     apiextensionsv1.CustomResourceDefinitionStatus{StoredVersions: tc.storedVersions},
+					Spec: apiextensionsv1.CustomResourceDefinitionSpec{
+						Conversion: &apiextensionsv1.CustomResourceConversion{Strategy: apiextensionsv1.WebhookConverter},
+					},
+					Status: apiextensionsv1.CustomResourceDefinitionStatus{StoredVersions: tc.storedVersions},
 				})
 			}
 			server := newWebhookServer(o, nil)

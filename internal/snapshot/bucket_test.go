@@ -28,7 +28,8 @@ func TestBucket_ReturnsTheEffectiveSettingsOfTheServers(t *testing.T) {
 			want:         &k3s.SnapshotBucket{Bucket: "b", Endpoint: "s3.amazonaws.com", Region: "us-east-1"},
 		},
 		"all fields": {
-			serverConfig: `etcdSnapshots: {s3: {bucket: b, endpoint: s3.test, region: r, folder: f, bucketLookupType: path, proxy: none, insecure: true, skipSSLVerify: true}}`,
+			serverConfig: `etcdSnapshots: {s3: {bucket: b, endpoint: s3.test, region: r, folder: f, bucketLookupType: path, proxy: none, ` +
+				`insecure: true, skipSSLVerify: true}}`,
 			want: &k3s.SnapshotBucket{
 				Bucket: "b", Endpoint: "s3.test", Region: "r", Folder: "f", BucketLookup: "path", Proxy: "none", Insecure: true, SkipSSLVerify: true,
 			},

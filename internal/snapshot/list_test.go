@@ -60,7 +60,10 @@ func TestList_ReturnsRestorableSnapshots(t *testing.T) {
 	const size = 1482784
 	assert.Equal(t, []snapshot.Snapshot{
 		{Name: "both", Created: metav1.NewTime(noon.Local()), Size: size, Node: "s1", Location: "s3://bucket/folder/both", TokenHash: "cb8379ac2098"},
-		{Name: "old", Created: metav1.NewTime(noon.Add(-time.Hour).Local()), Size: size, Node: "s1", Location: "file:///var/lib/rancher/k3s/server/db/snapshots/old", TokenHash: "ba7816bf8f01"},
+		{
+			Name: "old", Created: metav1.NewTime(noon.Add(-time.Hour).Local()), Size: size, Node: "s1",
+			Location: "file:///var/lib/rancher/k3s/server/db/snapshots/old", TokenHash: "ba7816bf8f01",
+		},
 	}, found)
 }
 

@@ -86,22 +86,37 @@ func TestValidated_RejectsUnusableKeyPairs(t *testing.T) {
 		at      time.Time
 		want    string
 	}{
-		"good":                       {ServerCA, root, now, ""},
-		"no certificate":             {ServerCA, KeyPair{Key: root.Key}, now, "tls.crt contains no valid PEM certificate"},
-		"no key":                     {ServerCA, KeyPair{Cert: root.Cert}, now, "tls.key contains no PEM private key"},
-		"certificate is garbage":     {ServerCA, KeyPair{Cert: []byte("-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n"), Key: root.Key}, now, "malformed certificate"},
-		"another key":                {ServerCA, KeyPair{Cert: root.Cert, Key: other.Key}, now, "tls.key does not match"},
-		"no CA":                      {ServerCA, client, now, "not a CA certificate"},
-		"expired":                    {ServerCA, root, now.Add(31 * 365 * 24 * time.Hour), "expired"},
-		"certificate with its key":   {ServerCA, KeyPair{Cert: slices.Concat(root.Cert, root.Key), Key: root.Key}, now, "tls.crt must not contain a private key"},
-		"key that is cut off":        {ServerCA, KeyPair{Cert: slices.Concat(root.Cert, root.Key[:60]), Key: root.Key}, now, "tls.crt must not contain a private key"},
+		"good":           {ServerCA, root, now, ""},
+		"no certificate": {ServerCA, KeyPair{Key: root.Key}, now, "tls.crt contains no valid PEM certificate"},
+		"no key":         {ServerCA, KeyPair{Cert: root.Cert}, now, "tls.key contains no PEM private key"},
+		"certificate is garbage": {
+			ServerCA,
+			KeyPair{Cert: []byte("-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n"), Key: root.Key},
+			now,
+			"malformed certificate",
+		},
+		"another key":              {ServerCA, KeyPair{Cert: root.Cert, Key: other.Key}, now, "tls.key does not match"},
+		"no CA":                    {ServerCA, client, now, "not a CA certificate"},
+		"expired":                  {ServerCA, root, now.Add(31 * 365 * 24 * time.Hour), "expired"},
+		"certificate with its key": {ServerCA, KeyPair{Cert: slices.Concat(root.Cert, root.Key), Key: root.Key}, now, "tls.crt must not contain a private key"},
+		"key that is cut off": {
+			ServerCA,
+			KeyPair{Cert: slices.Concat(root.Cert, root.Key[:60]), Key: root.Key},
+			now,
+			"tls.crt must not contain a private key",
+		},
 		"certificate and a request":  {ServerCA, KeyPair{Cert: slices.Concat(root.Cert, request), Key: root.Key}, now, "only certificates and public keys"},
 		"certificate with a comment": {ServerCA, KeyPair{Cert: slices.Concat([]byte("# ours\n"), root.Cert), Key: root.Key}, now, ""},
 		"service account":            {ServiceAccount, account, now, ""},
 		"service account, key alone": {ServiceAccount, KeyPair{Key: account.Key}, now, ""},
 		"service account, other key": {ServiceAccount, KeyPair{Cert: account.Cert, Key: root.Key}, now, "is not the public key"},
-		"service account, both keys": {ServiceAccount, KeyPair{Cert: slices.Concat(account.Cert, account.Key), Key: account.Key}, now, "tls.crt must not contain a private key"},
-		"service account, garbage":   {ServiceAccount, KeyPair{Cert: []byte("x"), Key: account.Key}, now, "no PEM public key"},
+		"service account, both keys": {
+			ServiceAccount,
+			KeyPair{Cert: slices.Concat(account.Cert, account.Key), Key: account.Key},
+			now,
+			"tls.crt must not contain a private key",
+		},
+		"service account, garbage": {ServiceAccount, KeyPair{Cert: []byte("x"), Key: account.Key}, now, "no PEM public key"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got, err := tc.pair.validated(tc.purpose, tc.at)

@@ -54,7 +54,8 @@ func TestReconcileKubeconfig_CreatesTheContractSecret(t *testing.T) {
 	require.Equal(t, clusterv1.ClusterSecretType, secret.Type)
 	require.Equal(t, "c", secret.Labels[clusterv1.ClusterNameLabel])
 	require.Contains(t, secret.Labels, controlplanev1.ManagedLabel)
-	require.ElementsMatch(t, []metav1.OwnerReference{clustersecret.Reference(f.KubeconfigInput.ControlPlane), clustersecret.ClusterReference(f.KubeconfigInput.Cluster)}, secret.OwnerReferences)
+	wantOwners := []metav1.OwnerReference{clustersecret.Reference(f.KubeconfigInput.ControlPlane), clustersecret.ClusterReference(f.KubeconfigInput.Cluster)}
+	require.ElementsMatch(t, wantOwners, secret.OwnerReferences)
 
 	config := f.config(t)
 	require.Equal(t, "c-admin@c", config.CurrentContext)
@@ -286,7 +287,8 @@ func TestReconcileKubeconfig_AdoptsAClusterAPIK3sSecret(t *testing.T) {
 	require.NoError(t, f.reconcile())
 	require.Len(t, f.cached.Writes(), 1)
 	taken := f.read(t, "c-kubeconfig")
-	require.ElementsMatch(t, []metav1.OwnerReference{clustersecret.Reference(f.KubeconfigInput.ControlPlane), clustersecret.ClusterReference(f.KubeconfigInput.Cluster)}, taken.OwnerReferences)
+	wantOwners := []metav1.OwnerReference{clustersecret.Reference(f.KubeconfigInput.ControlPlane), clustersecret.ClusterReference(f.KubeconfigInput.Cluster)}
+	require.ElementsMatch(t, wantOwners, taken.OwnerReferences)
 	require.Equal(t, made.Data, taken.Data)
 
 	taken.OwnerReferences = nil
@@ -294,7 +296,7 @@ func TestReconcileKubeconfig_AdoptsAClusterAPIK3sSecret(t *testing.T) {
 	f.KubeconfigInput.Now = time.Now().Add(183 * 24 * time.Hour)
 	require.NoError(t, f.reconcile())
 	renewed := f.read(t, "c-kubeconfig")
-	require.ElementsMatch(t, []metav1.OwnerReference{clustersecret.Reference(f.KubeconfigInput.ControlPlane), clustersecret.ClusterReference(f.KubeconfigInput.Cluster)}, renewed.OwnerReferences, "after a restore, too")
+	require.ElementsMatch(t, wantOwners, renewed.OwnerReferences, "after a restore, too")
 	require.NotEqual(t, made.Data, renewed.Data)
 }
 

@@ -267,7 +267,8 @@ func TestReconcile_TakesOverFromAKThreesConfigAndAStaleOwner(t *testing.T) {
 	_, err := f.reconcile()
 	require.NoError(t, err)
 	for _, name := range []string{"c-ca", "c-cca"} {
-		require.ElementsMatch(t, []metav1.OwnerReference{clustersecret.Reference(f.ControlPlane), clustersecret.ClusterReference(f.Cluster)}, f.read(t, name).OwnerReferences)
+		wantOwners := []metav1.OwnerReference{clustersecret.Reference(f.ControlPlane), clustersecret.ClusterReference(f.Cluster)}
+		require.ElementsMatch(t, wantOwners, f.read(t, name).OwnerReferences)
 	}
 	require.Len(t, f.cached.Writes(), 2)
 }

@@ -37,7 +37,9 @@ func SupervisorOf(ctx context.Context, reader client.Reader, cluster *clusterv1.
 	return newSupervisor(cluster, serverCAs, &clientCA, now, commonName, k3s.ServerOrganization)
 }
 
-func newSupervisor(cluster *clusterv1.Cluster, serverCAs []byte, clientCA *KeyPair, now time.Time, commonName string, organizations ...string) (*k3s.Supervisor, error) {
+func newSupervisor(
+	cluster *clusterv1.Cluster, serverCAs []byte, clientCA *KeyPair, now time.Time, commonName string, organizations ...string,
+) (*k3s.Supervisor, error) {
 	if !cluster.Spec.ControlPlaneEndpoint.IsValid() {
 		return nil, fmt.Errorf("spec.controlPlaneEndpoint of Cluster %s is not set", cluster.Name)
 	}

@@ -108,7 +108,8 @@ func (r *reconciler) verify(ctx context.Context, set *Set) error {
 	case errors.As(err, &mismatch):
 		return refusal.New(controlplanev1.CertificatesMismatchReason,
 			"The servers use different keys or certificates than those in %s, so the kubeconfig is not renewed and new Machines cannot join. "+
-				"Check that the control plane endpoint points to this cluster's servers. If it does, back up each Secret, then set its %s and %s to the exact content of %s. "+
+				"Check that the control plane endpoint points to this cluster's servers. "+
+				"If it does, back up each Secret, then set its %s and %s to the exact content of %s. "+
 				"Do not delete a Secret: with an external datastore, or without a reachable server, the operator cannot restore it. "+
 				"See https://github.com/capk3s/capk3s/blob/main/docs/certificates.md#secrets-that-differ-from-the-servers",
 			r.names(mismatch.Purposes), certKey, keyKey, serverFiles(mismatch.Purposes)).RetryIn(recoveryRetry)

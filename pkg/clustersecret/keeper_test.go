@@ -172,7 +172,8 @@ func TestEnsureMetadata_RetriesAfterAConflict(t *testing.T) {
 
 	_, err := f.EnsureMetadata(context.Background(), secret)
 	require.NoError(t, err)
-	require.ElementsMatch(t, []metav1.OwnerReference{human, clustersecret.Reference(f.ControlPlane), clustersecret.ClusterReference(f.Cluster)}, f.read(t).OwnerReferences)
+	wantOwners := []metav1.OwnerReference{human, clustersecret.Reference(f.ControlPlane), clustersecret.ClusterReference(f.Cluster)}
+	require.ElementsMatch(t, wantOwners, f.read(t).OwnerReferences)
 }
 
 func TestEnsureMetadata_ChangesNothingFromAStaleCache(t *testing.T) {

@@ -58,11 +58,16 @@ func TestPlanReferences(t *testing.T) {
 			list(ref(cpV3, "KThreesControlPlane", "other", "u4", false)),
 			list(ref(cpV3, "KThreesControlPlane", "other", "u4", false), ours), nil, false,
 		},
-		"foreign controller":               {list(human, foreign), list(human, ours), list(foreign), true},
-		"controlling KThreesConfig":        {list(config, human), list(human, ours), list(config), true},
-		"KThreesConfig, not controlling":   {list(human, ref(configV3, "KThreesConfig", "m-2", "u5", false)), list(human, ours), nil, false},
-		"KThreesConfig beside ours":        {list(ours, ref(configV1, "KThreesConfig", "m-2", "u5", false)), list(ours), nil, false},
-		"KThreesConfig of another group":   {list(ref("example.org/v1", "KThreesConfig", "x", "u6", false)), list(ref("example.org/v1", "KThreesConfig", "x", "u6", false), ours), nil, false},
+		"foreign controller":             {list(human, foreign), list(human, ours), list(foreign), true},
+		"controlling KThreesConfig":      {list(config, human), list(human, ours), list(config), true},
+		"KThreesConfig, not controlling": {list(human, ref(configV3, "KThreesConfig", "m-2", "u5", false)), list(human, ours), nil, false},
+		"KThreesConfig beside ours":      {list(ours, ref(configV1, "KThreesConfig", "m-2", "u5", false)), list(ours), nil, false},
+		"KThreesConfig of another group": {
+			list(ref("example.org/v1", "KThreesConfig", "x", "u6", false)),
+			list(ref("example.org/v1", "KThreesConfig", "x", "u6", false), ours),
+			nil,
+			false,
+		},
 		"the same human's reference twice": {list(human, human), list(human, ours), nil, false},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -125,7 +130,8 @@ func isConfig(r metav1.OwnerReference) bool {
 }
 
 func isOlder(r metav1.OwnerReference) bool {
-	return groupKind(r) == (schema.GroupKind{Group: "controlplane.cluster.x-k8s.io", Kind: "KThreesControlPlane"}) && r.Name == ours.Name && !util.HasExactOwnerRef([]metav1.OwnerReference{r}, ours)
+	sameKind := groupKind(r) == (schema.GroupKind{Group: "controlplane.cluster.x-k8s.io", Kind: "KThreesControlPlane"})
+	return sameKind && r.Name == ours.Name && !util.HasExactOwnerRef([]metav1.OwnerReference{r}, ours)
 }
 
 func pick(random *rand.Rand, from []string) string { return from[random.IntN(len(from))] }

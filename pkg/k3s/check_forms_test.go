@@ -54,7 +54,11 @@ func TestCheck_FindsAMistakeInEveryForm(t *testing.T) {
 			spelling{"node-taint: ['a=b/c:NoSchedule']", "register-with-taints=a=b/c:NoSchedule", "registerWithTaints: [{key: a, value: b/c, effect: NoSchedule}]"},
 			"invalid key or value", "",
 		},
-		"taint effect":      {spelling{"node-taint: ['a:Never']", "register-with-taints=a:Never", "registerWithTaints: [{key: a, effect: Never}]"}, "key=value:effect", ""},
+		"taint effect": {
+			spelling{"node-taint: ['a:Never']", "register-with-taints=a:Never", "registerWithTaints: [{key: a, effect: Never}]"},
+			"key=value:effect",
+			"",
+		},
 		"node name":         {spelling{"node-name: pi_1", "hostname-override=pi_1", ""}, "Node name", ""},
 		"node address":      {spelling{setting: "node-ip: [192.0.2.1/24]"}, "not an IP address", ""},
 		"external address":  {spelling{setting: "node-external-ip: [a.example]"}, "not an IP address", ""},

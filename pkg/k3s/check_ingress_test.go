@@ -17,11 +17,15 @@ func TestCheckServer_RefusesAnAPIOnThePortsOfTraefik(t *testing.T) {
 		port    int32
 		source  string
 	}{
-		"port 443":                     {spec: "serverConfig: {httpsListenPort: 443}", port: 443, source: "serverConfig.httpsListenPort"},
-		"port 80 behind a balancer":    {spec: "serverConfig: {httpsListenPort: 80}", port: 6443, source: "serverConfig.httpsListenPort"},
-		"in a drop-in file":            {dropIns: []string{"https-listen-port: 443"}, source: "files[0]"},
-		"the internal port":            {dropIns: []string{"apiserver-port: 443"}, source: "files[0]"},
-		"a list that enables again":    {spec: "serverConfig: {httpsListenPort: 443, disableComponents: [traefik]}", dropIns: []string{"disable: coredns"}, source: "serverConfig.httpsListenPort"},
+		"port 443":                  {spec: "serverConfig: {httpsListenPort: 443}", port: 443, source: "serverConfig.httpsListenPort"},
+		"port 80 behind a balancer": {spec: "serverConfig: {httpsListenPort: 80}", port: 6443, source: "serverConfig.httpsListenPort"},
+		"in a drop-in file":         {dropIns: []string{"https-listen-port: 443"}, source: "files[0]"},
+		"the internal port":         {dropIns: []string{"apiserver-port: 443"}, source: "files[0]"},
+		"a list that enables again": {
+			spec:    "serverConfig: {httpsListenPort: 443, disableComponents: [traefik]}",
+			dropIns: []string{"disable: coredns"},
+			source:  "serverConfig.httpsListenPort",
+		},
 		"kube-vip balances":            {spec: balancer, port: 443, source: "serverConfig.disableComponents"},
 		"a balancer on the server":     {spec: "agentConfig: {nodeIPs: [192.0.2.10]}", port: 443, source: "serverConfig.disableComponents"},
 		"without Traefik":              {spec: "serverConfig: {httpsListenPort: 443, disableComponents: [traefik]}", port: 443},

@@ -80,9 +80,14 @@ func TestCheck_Addresses(t *testing.T) {
 		"endpoint among Services": {server: "serviceCidr: [198.18.0.0/16]", warns: "198.18.0.0/16, which contains the control plane endpoint 198.18.1.50"},
 		"range from a Secret":     {secret: true, dropIn: "cluster-cidr: 198.18.0.0/16", warns: "has the range [redacted]"},
 		"node in the default":     {agent: "nodeIPs: [10.42.0.5]", warns: "nodeIPs has the address 10.42.0.5, which is in the range 10.42.0.0/16"},
-		"worker among Pods":       {worker: true, server: "clusterCidr: [10.1.0.0/16]", agent: "nodeIPs: [10.1.0.5]", warns: "10.1.0.0/16 of the servers' cluster-cidr"},
-		"loopback listener":       {server: "bindAddress: '::1'", warns: "serverConfig.bindAddress is a loopback address"},
-		"loopback advertised":     {server: "advertiseAddress: 127.0.0.1", warns: "advertise a loopback"},
+		"worker among Pods": {
+			worker: true,
+			server: "clusterCidr: [10.1.0.0/16]",
+			agent:  "nodeIPs: [10.1.0.5]",
+			warns:  "10.1.0.0/16 of the servers' cluster-cidr",
+		},
+		"loopback listener":   {server: "bindAddress: '::1'", warns: "serverConfig.bindAddress is a loopback address"},
+		"loopback advertised": {server: "advertiseAddress: 127.0.0.1", warns: "advertise a loopback"},
 	})
 }
 
@@ -110,12 +115,15 @@ func TestCheck_RangeSizes(t *testing.T) {
 func TestCheck_ComponentFlags(t *testing.T) {
 	const pause, proxy = "kubeletArgs: [--pod_infra_container_image=hunter2]", "kubeProxyArgs: [udp-timeout=1s]"
 	checkCases(t, map[string]settingsCase{
-		"before its removal":    {agent: pause, version: "v1.34.5+k3s1"},
-		"after its removal":     {agent: pause, version: "v1.35.0+k3s1", fails: "pod-infra-container-image, which kubelet 1.35 and later do not have"},
-		"after the table":       {agent: pause, version: "v1.99.0+k3s1", worker: true, fails: "kubelet 1.35 and later"},
-		"source of the entry":   {agent: pause, dropIn: "kubelet-arg+: [v=2]", fails: "agentConfig.kubeletArgs has"},
-		"edited by a command":   {agent: pause, more: "preK3sCommands: [sed -i /infra/d /etc/rancher/k3s/config.yaml]", warns: "kubelet 1.35 and later"},
-		"removed long ago":      {dropIn: "kube-controller-arg: [pod-eviction-timeout+=1m]", fails: "0.yaml: kube-controller-manager-arg has the flag pod-eviction-timeout"},
+		"before its removal":  {agent: pause, version: "v1.34.5+k3s1"},
+		"after its removal":   {agent: pause, version: "v1.35.0+k3s1", fails: "pod-infra-container-image, which kubelet 1.35 and later do not have"},
+		"after the table":     {agent: pause, version: "v1.99.0+k3s1", worker: true, fails: "kubelet 1.35 and later"},
+		"source of the entry": {agent: pause, dropIn: "kubelet-arg+: [v=2]", fails: "agentConfig.kubeletArgs has"},
+		"edited by a command": {agent: pause, more: "preK3sCommands: [sed -i /infra/d /etc/rancher/k3s/config.yaml]", warns: "kubelet 1.35 and later"},
+		"removed long ago": {
+			dropIn: "kube-controller-arg: [pod-eviction-timeout+=1m]",
+			fails:  "0.yaml: kube-controller-manager-arg has the flag pod-eviction-timeout",
+		},
 		"never seen":            {server: "kubeSchedulerArgs: [bind-addr=hunter2]", warns: "bind-addr, which kube-scheduler is not known to have"},
 		"unknown in a Secret":   {secret: true, dropIn: "kubelet-arg: [hunter2=1]", warns: "an unknown flag of kubelet"},
 		"newer than the table":  {agent: "kubeletArgs: [new=1]", version: "v1.99.0+k3s1"},
@@ -154,10 +162,14 @@ func TestCheck_DroppedSettings(t *testing.T) {
 		"flag without value":  {agent: "kubeletArgs: [rotate-server-certificates], providerID: a", warns: "drops the next kubelet flag"},
 		"last without value":  {agent: "kubeletArgs: [v=2, rotate-server-certificates]"},
 
-		"taints in a field": {worker: true, agent: "kubeletConfiguration: {registerWithTaints: [{key: a, effect: NoSchedule}]}", warns: "without uninitialized:NoSchedule"},
-		"taints repeated":   {worker: true, agent: "kubeletArgs: ['register-with-taints=a=b:NoExecute,uninitialized:NoSchedule']"},
-		"restricted label":  {dropIn: "kubelet-arg: ['node-labels+=a=b,kubernetes.io/role={{ ds.role }}']", fails: "restricted kubernetes.io"},
-		"allowed label":     {agent: "kubeletArgs: [node-labels=topology.kubernetes.io/zone=a]"},
+		"taints in a field": {
+			worker: true,
+			agent:  "kubeletConfiguration: {registerWithTaints: [{key: a, effect: NoSchedule}]}",
+			warns:  "without uninitialized:NoSchedule",
+		},
+		"taints repeated":  {worker: true, agent: "kubeletArgs: ['register-with-taints=a=b:NoExecute,uninitialized:NoSchedule']"},
+		"restricted label": {dropIn: "kubelet-arg: ['node-labels+=a=b,kubernetes.io/role={{ ds.role }}']", fails: "restricted kubernetes.io"},
+		"allowed label":    {agent: "kubeletArgs: [node-labels=topology.kubernetes.io/zone=a]"},
 
 		"short key":      {dropIn: "d: /data"},
 		"both key forms": {dropIn: "l: /a\nlog: /a", fails: "has the key l, and log is also set"},
@@ -173,9 +185,15 @@ func TestCheck_FilePaths(t *testing.T) {
 			dropIn: "d: /srv", more: file(data+"agent/pod-manifests/a.yaml") + "preK3sCommands: [sed -i s/a/b/ " + data + "agent/pod-manifests/a.yaml]",
 			warns: "Use the path /srv/agent/pod-manifests/a.yaml",
 		},
-		"moved by a command":   {dropIn: "d: /srv", more: file(data+"agent/images/a.tar") + "preK3sCommands: [rm -f /srv/a.tar; mv " + data + "agent/images/a.tar /srv]"},
-		"linked directory":     {dropIn: "d: /srv", more: file(data+"agent/images/a.tar") + "preK3sCommands: [ln -s /var/lib/rancher/k3s /srv]"},
-		"named by a flag":      {dropIn: "d: /srv\nkube-apiserver-arg: audit-policy-file=" + data + "server/a.yaml", more: fileAt(data+"server/a.yaml", "{apiVersion: audit.k8s.io/v1, kind: Policy}")},
+		"moved by a command": {
+			dropIn: "d: /srv",
+			more:   file(data+"agent/images/a.tar") + "preK3sCommands: [rm -f /srv/a.tar; mv " + data + "agent/images/a.tar /srv]",
+		},
+		"linked directory": {dropIn: "d: /srv", more: file(data+"agent/images/a.tar") + "preK3sCommands: [ln -s /var/lib/rancher/k3s /srv]"},
+		"named by a flag": {
+			dropIn: "d: /srv\nkube-apiserver-arg: audit-policy-file=" + data + "server/a.yaml",
+			more:   fileAt(data+"server/a.yaml", "{apiVersion: audit.k8s.io/v1, kind: Policy}"),
+		},
 		"RKE2's directory":     {more: file("/var/lib/rancher/rke2/server/manifests/a.yaml"), warns: "Use the path " + data + "server/manifests/a.yaml"},
 		"kubeadm's directory":  {more: file("/etc/kubernetes/manifests/a.yaml"), warns: "agent/pod-manifests/a.yaml"},
 		"own static Pod path":  {agent: "kubeletArgs: [pod-manifest-path=/etc/kubernetes/manifests]", more: file("/etc/kubernetes/manifests/a.yaml")},

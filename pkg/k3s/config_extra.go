@@ -79,7 +79,8 @@ func checkKey(name string, key Key, known bool) (Type, error) {
 	}
 	switch {
 	case !keyForm.MatchString(name):
-		return "", fmt.Errorf("%q is not a valid config.yaml key: write it in lower case, without leading dashes or a plus sign%s", name, didYouMean(nearestKey(name)))
+		return "", fmt.Errorf("%q is not a valid config.yaml key: "+
+			"write it in lower case, without leading dashes or a plus sign%s", name, didYouMean(nearestKey(name)))
 	case !known:
 		return "", nil
 	case key.OperatorOwned():

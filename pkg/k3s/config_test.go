@@ -89,21 +89,57 @@ func TestExtraConfig_RejectsInvalidSettingsWithAdvice(t *testing.T) {
 		server, agent map[string]string
 		want          string
 	}{
-		"operator's":             {server: map[string]string{"token": `"secret"`}, want: "serverConfig.extraConfig: token is managed by the operator: remove it"},
-		"operator's on an agent": {agent: map[string]string{"cluster-init": `true`}, want: "agentConfig.extraConfig: cluster-init is managed by the operator: remove it"},
-		"short form":             {server: map[string]string{"t": `"secret"`}, want: "serverConfig.extraConfig: use token instead of its short form t"},
-		"has a field":            {server: map[string]string{"tls-san": `"a"`}, want: "serverConfig.extraConfig: tls-san has a dedicated field: use serverConfig.tlsSan"},
-		"has a field, on agent":  {agent: map[string]string{"node-label": `"a"`}, want: "agentConfig.extraConfig: node-label has a dedicated field: use agentConfig.nodeLabels"},
-		"server's on an agent":   {agent: map[string]string{"etcd-s3": `true`}, want: "agentConfig.extraConfig: etcd-s3 is a server-only setting: set it in serverConfig.extraConfig"},
-		"agent's on a server":    {server: map[string]string{"disable-apiserver-lb": `true`}, want: "serverConfig.extraConfig: disable-apiserver-lb is an agent-only setting: set it in agentConfig.extraConfig"},
-		"appending form":         {server: map[string]string{"token+": `"secret"`}, want: `serverConfig.extraConfig: "token+" is not a valid config.yaml key: write it in lower case, without leading dashes or a plus sign`},
-		"flag form":              {agent: map[string]string{"--token": `"secret"`}, want: `agentConfig.extraConfig: "--token" is not a valid config.yaml key: write it in lower case, without leading dashes or a plus sign`},
-		"not a bool":             {server: map[string]string{"etcd-s3": `"perhaps"`}, want: "serverConfig.extraConfig: the value of etcd-s3 must be true or false"},
-		"not a number":           {server: map[string]string{"etcd-snapshot-retention": `1.5`}, want: "serverConfig.extraConfig: the value of etcd-snapshot-retention must be an integer"},
-		"not a duration":         {server: map[string]string{"etcd-s3-timeout": `5`}, want: "serverConfig.extraConfig: the value of etcd-s3-timeout must be a duration, for example 5m"},
-		"list for a string":      {server: map[string]string{"pause-image": `["a"]`}, want: "serverConfig.extraConfig: the value of pause-image must be of type string, not a list"},
-		"object":                 {server: map[string]string{"pause-image": `{"a":1}`}, want: "serverConfig.extraConfig: the value of pause-image must be a string, a number, true, false or a list of these"},
-		"list of lists":          {server: map[string]string{"node-ip": `[["a"]]`}, want: "serverConfig.extraConfig: the value of node-ip must be a string, a number, true, false or a list of these"},
+		"operator's": {server: map[string]string{"token": `"secret"`}, want: "serverConfig.extraConfig: token is managed by the operator: remove it"},
+		"operator's on an agent": {
+			agent: map[string]string{"cluster-init": `true`},
+			want:  "agentConfig.extraConfig: cluster-init is managed by the operator: remove it",
+		},
+		"short form": {server: map[string]string{"t": `"secret"`}, want: "serverConfig.extraConfig: use token instead of its short form t"},
+		"has a field": {
+			server: map[string]string{"tls-san": `"a"`},
+			want:   "serverConfig.extraConfig: tls-san has a dedicated field: use serverConfig.tlsSan",
+		},
+		"has a field, on agent": {
+			agent: map[string]string{"node-label": `"a"`},
+			want:  "agentConfig.extraConfig: node-label has a dedicated field: use agentConfig.nodeLabels",
+		},
+		"server's on an agent": {
+			agent: map[string]string{"etcd-s3": `true`},
+			want:  "agentConfig.extraConfig: etcd-s3 is a server-only setting: set it in serverConfig.extraConfig",
+		},
+		"agent's on a server": {
+			server: map[string]string{"disable-apiserver-lb": `true`},
+			want:   "serverConfig.extraConfig: disable-apiserver-lb is an agent-only setting: set it in agentConfig.extraConfig",
+		},
+		"appending form": {
+			server: map[string]string{"token+": `"secret"`},
+			want:   `serverConfig.extraConfig: "token+" is not a valid config.yaml key: write it in lower case, without leading dashes or a plus sign`,
+		},
+		"flag form": {
+			agent: map[string]string{"--token": `"secret"`},
+			want:  `agentConfig.extraConfig: "--token" is not a valid config.yaml key: write it in lower case, without leading dashes or a plus sign`,
+		},
+		"not a bool": {server: map[string]string{"etcd-s3": `"perhaps"`}, want: "serverConfig.extraConfig: the value of etcd-s3 must be true or false"},
+		"not a number": {
+			server: map[string]string{"etcd-snapshot-retention": `1.5`},
+			want:   "serverConfig.extraConfig: the value of etcd-snapshot-retention must be an integer",
+		},
+		"not a duration": {
+			server: map[string]string{"etcd-s3-timeout": `5`},
+			want:   "serverConfig.extraConfig: the value of etcd-s3-timeout must be a duration, for example 5m",
+		},
+		"list for a string": {
+			server: map[string]string{"pause-image": `["a"]`},
+			want:   "serverConfig.extraConfig: the value of pause-image must be of type string, not a list",
+		},
+		"object": {
+			server: map[string]string{"pause-image": `{"a":1}`},
+			want:   "serverConfig.extraConfig: the value of pause-image must be a string, a number, true, false or a list of these",
+		},
+		"list of lists": {
+			server: map[string]string{"node-ip": `[["a"]]`},
+			want:   "serverConfig.extraConfig: the value of node-ip must be a string, a number, true, false or a list of these",
+		},
 	}
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {

@@ -35,17 +35,20 @@ func TestWithDropIns_MergesByTheRulesOfK3s(t *testing.T) {
 		dropIns []string
 		want    Config
 	}{
-		"a key replaces":               {[]string{"disable: [b]"}, Config{"disable": []string{"b"}}},
-		"a plus sign appends":          {[]string{"disable+: b", "disable+: [c]"}, Config{"disable": []string{"a", "b", "c"}}},
-		"a later file replaces again":  {[]string{"disable+: b", "disable: c"}, Config{"disable": []string{"c"}}},
-		"an empty list removes":        {[]string{"disable: []"}, Config{}},
-		"appending nothing":            {[]string{"disable+:"}, Config{"disable": []string{"a"}}},
-		"only comments":                {[]string{"# disable: b"}, Config{"disable": []string{"a"}}},
-		"YAML 1.1, BOM and CRLF":       {[]string{"\ufeffdisable: []\r\ndebug: yes\r\nv: '2'\r\n"}, Config{"debug": true, "v": int64(2)}},
-		"the last value of a scalar":   {[]string{"disable: []\nsnapshotter: [a, b]"}, Config{"snapshotter": "b"}},
-		"a short name":                 {[]string{"disable: []\nd: /data"}, Config{"data-dir": "/data"}},
-		"an alias":                     {[]string{"disable: []\nkube-controller-arg: a=b"}, Config{"kube-controller-manager-arg": []string{"a=b"}}},
-		"expressions without quotes":   {[]string{"disable:\n- {{ v1.a | default('x: y') }}\n- [[[ .B ]]]"}, Config{"disable": []string{"{{ v1.a | default('x: y') }}", "[[[ .B ]]]"}}},
+		"a key replaces":              {[]string{"disable: [b]"}, Config{"disable": []string{"b"}}},
+		"a plus sign appends":         {[]string{"disable+: b", "disable+: [c]"}, Config{"disable": []string{"a", "b", "c"}}},
+		"a later file replaces again": {[]string{"disable+: b", "disable: c"}, Config{"disable": []string{"c"}}},
+		"an empty list removes":       {[]string{"disable: []"}, Config{}},
+		"appending nothing":           {[]string{"disable+:"}, Config{"disable": []string{"a"}}},
+		"only comments":               {[]string{"# disable: b"}, Config{"disable": []string{"a"}}},
+		"YAML 1.1, BOM and CRLF":      {[]string{"\ufeffdisable: []\r\ndebug: yes\r\nv: '2'\r\n"}, Config{"debug": true, "v": int64(2)}},
+		"the last value of a scalar":  {[]string{"disable: []\nsnapshotter: [a, b]"}, Config{"snapshotter": "b"}},
+		"a short name":                {[]string{"disable: []\nd: /data"}, Config{"data-dir": "/data"}},
+		"an alias":                    {[]string{"disable: []\nkube-controller-arg: a=b"}, Config{"kube-controller-manager-arg": []string{"a=b"}}},
+		"expressions without quotes": {
+			[]string{"disable:\n- {{ v1.a | default('x: y') }}\n- [[[ .B ]]]"},
+			Config{"disable": []string{"{{ v1.a | default('x: y') }}", "[[[ .B ]]]"}},
+		},
 		"a file with a statement":      {[]string{"{% if a %}\ndisable: b\n{% endif %}"}, Config{"disable": []string{"a"}}},
 		"a file that K3s cannot parse": {[]string{"disable: b\ndebug: perhaps"}, Config{"disable": []string{"a"}}},
 	} {
@@ -136,11 +139,15 @@ func TestConflict_ComparesEffectiveValues(t *testing.T) {
 		a, b *bootstrapv1.KThreesConfigSpec
 		want string
 	}{
-		"moved to its field":   {noPolicy, specWith(t, "serverConfig: {disableNetworkPolicy: true}"), ""},
-		"removed":              {noPolicy, specWith(t, ""), "serverConfig.disableNetworkPolicy"},
-		"overridden":           {specWith(t, "{profile: cis}"), specWith(t, "{profile: cis}", "secrets-encryption: false"), "serverConfig.secretsEncryption"},
-		"a mutable setting":    {specWith(t, ""), specWith(t, "", "disable: traefik"), ""},
-		"ranges in one string": {specWith(t, "serverConfig: {"+dual+"}"), specWith(t, "", "cluster-cidr: 10.42.0.0/16,FD00:42::/56\nservice-cidr: 10.43.0.0/16,fd00:43::/112"), ""},
+		"moved to its field": {noPolicy, specWith(t, "serverConfig: {disableNetworkPolicy: true}"), ""},
+		"removed":            {noPolicy, specWith(t, ""), "serverConfig.disableNetworkPolicy"},
+		"overridden":         {specWith(t, "{profile: cis}"), specWith(t, "{profile: cis}", "secrets-encryption: false"), "serverConfig.secretsEncryption"},
+		"a mutable setting":  {specWith(t, ""), specWith(t, "", "disable: traefik"), ""},
+		"ranges in one string": {
+			specWith(t, "serverConfig: {"+dual+"}"),
+			specWith(t, "", "cluster-cidr: 10.42.0.0/16,FD00:42::/56\nservice-cidr: 10.43.0.0/16,fd00:43::/112"),
+			"",
+		},
 		"one of two DNS addresses": {
 			specWith(t, "serverConfig: {"+dual+"}"), specWith(t, "serverConfig: {"+dual+", clusterDNS: [10.43.0.10]}"), "serverConfig.clusterDNS",
 		},

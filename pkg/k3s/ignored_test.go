@@ -41,7 +41,9 @@ func TestWithoutIgnored_SuggestsTheClosestKnownName(t *testing.T) {
 		},
 		"a setting of a later patch release": {
 			config: Config{"helm-controller-arg": []string{"a=b"}}, kept: Config{}, version: "v1.35.6+k3s1",
-			says: []string{"extraConfig: K3s v1.35.6+k3s1 has no setting helm-controller-arg, which was added in v1.33.13+k3s2, v1.34.10+k3s1, v1.35.7+k3s1, v1.36.3+k3s1"},
+			says: []string{
+				"extraConfig: K3s v1.35.6+k3s1 has no setting helm-controller-arg, which was added in v1.33.13+k3s2, v1.34.10+k3s1, v1.35.7+k3s1, v1.36.3+k3s1",
+			},
 		},
 		"a misspelled component": {
 			config: Config{"disable": []string{"trafik, servicelb", "coredns"}}, kept: Config{"disable": []string{"servicelb", "coredns"}},

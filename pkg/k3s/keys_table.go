@@ -55,7 +55,10 @@ var keys = []Key{
 	{Name: "etcd-s3", Type: Bool, Server: true, Owner: "serverConfig.etcdSnapshots.s3", InExtra: true},
 	{Name: "etcd-s3-access-key", Type: String, Server: true, Owner: "serverConfig.etcdSnapshots.s3.secret", InExtra: true},
 	{Name: "etcd-s3-bucket", Type: String, Server: true, Owner: "serverConfig.etcdSnapshots.s3.bucket", InExtra: true},
-	{Name: "etcd-s3-bucket-lookup-type", Type: String, Default: "auto", Server: true, Owner: "serverConfig.etcdSnapshots.s3.bucketLookupType", InExtra: true, Since: []string{"v1.33.1+k3s1"}},
+	{
+		Name: "etcd-s3-bucket-lookup-type", Type: String, Default: "auto", Server: true,
+		Owner: "serverConfig.etcdSnapshots.s3.bucketLookupType", InExtra: true, Since: []string{"v1.33.1+k3s1"},
+	},
 	{Name: "etcd-s3-config-secret", Type: String, Server: true},
 	{Name: "etcd-s3-endpoint", Type: String, Default: "s3.amazonaws.com", Server: true, Owner: "serverConfig.etcdSnapshots.s3.endpoint", InExtra: true},
 	{Name: "etcd-s3-endpoint-ca", Type: String, Server: true, Owner: "serverConfig.etcdSnapshots.s3.secret", InExtra: true},
@@ -63,7 +66,10 @@ var keys = []Key{
 	{Name: "etcd-s3-insecure", Type: Bool, Server: true, Owner: "serverConfig.etcdSnapshots.s3.insecure", InExtra: true},
 	{Name: "etcd-s3-proxy", Type: String, Server: true, Owner: "serverConfig.etcdSnapshots.s3.proxy", InExtra: true},
 	{Name: "etcd-s3-region", Type: String, Default: "us-east-1", Server: true, Owner: "serverConfig.etcdSnapshots.s3.region", InExtra: true},
-	{Name: "etcd-s3-retention", Type: Int, Default: "etcd-snapshot-retention", Server: true, Owner: "serverConfig.etcdSnapshots.s3.retention", InExtra: true, Since: []string{"v1.32.8+k3s1", "v1.33.4+k3s1"}},
+	{
+		Name: "etcd-s3-retention", Type: Int, Default: "etcd-snapshot-retention", Server: true,
+		Owner: "serverConfig.etcdSnapshots.s3.retention", InExtra: true, Since: []string{"v1.32.8+k3s1", "v1.33.4+k3s1"},
+	},
 	{Name: "etcd-s3-secret-key", Type: String, Server: true, Owner: "serverConfig.etcdSnapshots.s3.secret", InExtra: true},
 	{Name: "etcd-s3-session-token", Type: String, Server: true, Owner: "serverConfig.etcdSnapshots.s3.secret", InExtra: true},
 	{Name: "etcd-s3-skip-ssl-verify", Type: Bool, Server: true, Owner: "serverConfig.etcdSnapshots.s3.skipSSLVerify", InExtra: true},

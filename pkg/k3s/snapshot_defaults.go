@@ -40,7 +40,8 @@ func NewSnapshotDefaults(folder, version string, servers int32) SnapshotDefaults
 func SnapshotDefaultsOf(config *bootstrapv1.KThreesConfig) (SnapshotDefaults, error) {
 	var defaults SnapshotDefaults
 	if value := config.Annotations[bootstrapv1.SnapshotDefaultsAnnotation]; value != "" && json.Unmarshal([]byte(value), &defaults) != nil {
-		return SnapshotDefaults{}, fmt.Errorf("annotation %s is malformed: it must be a JSON object with a folder and a retention", bootstrapv1.SnapshotDefaultsAnnotation)
+		return SnapshotDefaults{}, fmt.Errorf("annotation %s is malformed: "+
+			"it must be a JSON object with a folder and a retention", bootstrapv1.SnapshotDefaultsAnnotation)
 	}
 	return defaults, nil
 }

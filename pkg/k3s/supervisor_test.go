@@ -45,7 +45,8 @@ func answer(t *testing.T, code int, body string) http.HandlerFunc {
 }
 
 func TestMembers_DecodesTheResponse(t *testing.T) {
-	s := serve(t, answer(t, http.StatusOK, `{"members":[{"ID":10658339220674857950,"name":"s1-64d24546","peerURLs":["https://10.99.0.1:2380"],"clientURLs":["https://10.99.0.1:2379"]},`+
+	s := serve(t, answer(t, http.StatusOK, `{"members":[{"ID":10658339220674857950,"name":"s1-64d24546",`+
+		`"peerURLs":["https://10.99.0.1:2380"],"clientURLs":["https://10.99.0.1:2379"]},`+
 		`{"ID":2,"peerURLs":["https://10.99.0.2:2380"],"isLearner":true}]}`+"\n"))
 	members, err := s.Members(context.Background())
 	require.NoError(t, err)
@@ -196,7 +197,8 @@ func TestSupervisor_TrustsTheCommonServerName(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			server := httptest.NewUnstartedServer(answer(t, http.StatusOK, `{"members":[]}`))
-			server.TLS = &tls.Config{MinVersion: tls.VersionTLS12, Certificates: []tls.Certificate{authority.ServingAs(t, ca.Cert, ca.Key, tc.organization, tc.names...)}}
+			serving := authority.ServingAs(t, ca.Cert, ca.Key, tc.organization, tc.names...)
+			server.TLS = &tls.Config{MinVersion: tls.VersionTLS12, Certificates: []tls.Certificate{serving}}
 			server.StartTLS()
 			t.Cleanup(server.Close)
 			s, err := NewSupervisor(endpointOf(server), ca.Cert, tls.Certificate{})

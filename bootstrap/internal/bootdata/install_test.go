@@ -13,8 +13,11 @@ import (
 	"github.com/capk3s/capk3s/test/envtest/computer"
 )
 
+// recordedVariables matches the environment variables that scriptOfTest records.
+const recordedVariables = `^(INSTALL_K3S_SKIP_DOWN|INSTALL_K3S_ART|INSTALL_K3S_SKIP_SEL|GITHUB_URL|CURL_CA|WGETRC)`
+
 // scriptOfTest is an install script that records its input.
-const scriptOfTest = `{ echo "$INSTALL_K3S_VERSION $INSTALL_K3S_SKIP_START $*"; env | grep -E '^(INSTALL_K3S_SKIP_DOWN|INSTALL_K3S_ART|INSTALL_K3S_SKIP_SEL|GITHUB_URL|CURL_CA|WGETRC)' | sort; } >/root/installed
+const scriptOfTest = `{ echo "$INSTALL_K3S_VERSION $INSTALL_K3S_SKIP_START $*"; env | grep -E '` + recordedVariables + `' | sort; } >/root/installed
 `
 
 func checksum(text string) string { return fmt.Sprintf("%x", sha256.Sum256([]byte(text))) }

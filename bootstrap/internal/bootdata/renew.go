@@ -18,7 +18,8 @@ func (m Machine) renewFiles() []File {
 		k3sUnit = "k3s-agent.service"
 	}
 	timer := "[Unit]\nPartOf=" + k3sUnit + "\n[Timer]\nOnCalendar=hourly\nRandomizedDelaySec=1h\n"
-	service := "[Unit]\nConditionPathExists=!" + renewal.DisablingFile + "\n[Service]\nExecStart=/bin/sh " + renewal.ScriptPath + " " + m.Config.DataDir() + " " + k3sUnit + "\n"
+	service := "[Unit]\nConditionPathExists=!" + renewal.DisablingFile + "\n" +
+		"[Service]\nExecStart=/bin/sh " + renewal.ScriptPath + " " + m.Config.DataDir() + " " + k3sUnit + "\n"
 	return []File{
 		{Path: renewal.TimerPath, Content: []byte(timer)},
 		{Path: renewal.ServicePath, Content: []byte(service)},

@@ -28,7 +28,8 @@ test "$1" != is-active || test "$(grep -c is-active /root/systemctl)" -ge 3`)
 	require.NoError(t, err, log)
 	require.Equal(t, "success\n", c.Read(computer.Sentinel), log)
 	require.Equal(t, "v1.36.3+k3s1 true server\n", c.Read("/root/installed"))
-	require.Equal(t, "pre\ndisable --now k3s\ndisable --now k3s-agent\nstart --no-block k3s\n"+strings.Repeat("is-active --quiet k3s\n", 3)+"hello\n", c.Read("/root/order"))
+	wantOrder := "pre\ndisable --now k3s\ndisable --now k3s-agent\nstart --no-block k3s\n" + strings.Repeat("is-active --quiet k3s\n", 3) + "hello\n"
+	require.Equal(t, wantOrder, c.Read("/root/order"))
 	require.Equal(t, "server: \"https://cp:6443\"\n", c.Read("/etc/rancher/k3s/config.yaml.d/90-join.yaml"))
 	require.Contains(t, log, "k3s-bootstrap: this machine is a K3s server")
 }
@@ -134,7 +135,8 @@ func TestBoot_GoesOnAfterAReboot(t *testing.T) {
 	c, m := computer.New(t), testMachine(bootdata.FirstServer)
 	c.Write("/etc/cloud/cloud.cfg", strings.Replace(c.Read("/etc/cloud/cloud.cfg"), "scripts-user]", "scripts-per-boot, scripts-user]", 1), 0o644)
 	m.Files = []bootdata.File{{Path: "/etc/more", Content: []byte("once\n"), Append: true}}
-	m.PreCommands = []string{"test ! -e " + computer.Sentinel, "echo pre >>/root/order; [ -e /root/rebooted ] || { touch /root/rebooted; kill -9 -1; kill -9 $$; }"}
+	const rebootOnce = "echo pre >>/root/order; [ -e /root/rebooted ] || { touch /root/rebooted; kill -9 -1; kill -9 $$; }"
+	m.PreCommands = []string{"test ! -e " + computer.Sentinel, rebootOnce}
 	m.PostCommands = []string{"echo post >>/root/order"}
 	data := render(t, m)
 	for boot, want := range []string{"pre\n", "pre\npre\npost\n", "pre\npre\npost\n", "pre\npre\npost\npre\npost\n"} {

@@ -144,7 +144,8 @@ func TestChecks_WarnIfTraefikWouldTakeThePortOfAProgram(t *testing.T) {
 func TestChecks_PassWhileADifferentCommandRunsThem(t *testing.T) {
 	t.Parallel()
 	h := newHost(t)
-	h.Write("/test/checks.sh", "machine=any\n"+settings(sshMachine())+hostscript.Common+hostscript.Preflight+Checks(&bootstrapv1.KThreesConfigSpec{}, sshMachine()))
+	checks := Checks(&bootstrapv1.KThreesConfigSpec{}, sshMachine())
+	h.Write("/test/checks.sh", "machine=any\n"+settings(sshMachine())+hostscript.Common+hostscript.Preflight+checks)
 	h.Tool("rm", `[ -n "${nested:-}" ] || nested=true sh /test/checks.sh >>/test/nested.log || echo failed >>/test/nested.log; exec /bin/rm "$@"`)
 	assert.Empty(t, h.sh("sh /test/checks.sh"))
 	assert.NotContains(t, h.Read("/test/nested.log"), "failed")

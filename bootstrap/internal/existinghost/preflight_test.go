@@ -70,6 +70,7 @@ ip link add wg0 up type veth peer wg1; ip link set wg1 up; ip route add 192.0.0.
 	for endpoint, want := range map[string]string{
 		"198.51.100.10": "flannelIface.* to eth1", "198.51.100.11": "to eth1", "192.0.2.10": "^$", "203.0.113.1": "^$", "": "^$",
 	} {
-		assert.Regexp(t, want, h.Run("sh", "-euc", network+"machine=m data=/d bin=/b endpoint="+endpoint+"\n"+hostscript.Common+hostscript.Preflight+"warn_about_interface"), endpoint)
+		variables := "machine=m data=/d bin=/b endpoint=" + endpoint + "\n"
+		assert.Regexp(t, want, h.Run("sh", "-euc", network+variables+hostscript.Common+hostscript.Preflight+"warn_about_interface"), endpoint)
 	}
 }

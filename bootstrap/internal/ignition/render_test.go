@@ -174,13 +174,22 @@ func TestRender_RejectsInvalidAdditionalConfig(t *testing.T) {
 		"Butane, a file of the operator's machine": {
 			"variant: fcos\nversion: 1.5.0\nstorage: {files: [{path: /a, contents: {local: etc/passwd}}]}\n", "$.storage.files.0.contents.local",
 		},
-		"too new":         {`{"ignition":{"version":"3.9.0"}}`, "version 3.0.0 to 3.4.0"},
-		"invalid":         {`{"ignition":{"version":"3.4.0"},"storage":{"files":[{"path":"relative"}]}}`, "$.storage.files.0.path"},
-		"a typo":          {`{"ignition":{"version":"3.4.0"},"storage":{"file":[{"path":"/hunter2"}]}}`, "nused key file at $.storage.file"},
-		"taken file":      {`{"ignition":{"version":"3.4.0"},"storage":{"files":[{"path":"/etc/rancher/k3s/config.yaml"}]}}`, "storage.files[0].path: /etc/rancher/k3s/config.yaml conflicts with"},
-		"taken directory": {`{"ignition":{"version":"3.4.0"},"storage":{"files":[{"path":"/etc/cluster-api/k3s/preK3sCommands/999"}]}}`, "conflicts with spec.files or with a path that is reserved for the operator"},
-		"taken unit":      {`{"ignition":{"version":"3.4.0"},"systemd":{"units":[{"name":"k3s-bootstrap.service"}]}}`, "is reserved for the operator"},
-		"no directory":    {`{"ignition":{"version":"3.4.0"},"storage":{"links":[{"path":"/etc/rancher","target":"/x"}]}}`, "the generated Ignition config is invalid"},
+		"too new": {`{"ignition":{"version":"3.9.0"}}`, "version 3.0.0 to 3.4.0"},
+		"invalid": {`{"ignition":{"version":"3.4.0"},"storage":{"files":[{"path":"relative"}]}}`, "$.storage.files.0.path"},
+		"a typo":  {`{"ignition":{"version":"3.4.0"},"storage":{"file":[{"path":"/hunter2"}]}}`, "nused key file at $.storage.file"},
+		"taken file": {
+			`{"ignition":{"version":"3.4.0"},"storage":{"files":[{"path":"/etc/rancher/k3s/config.yaml"}]}}`,
+			"storage.files[0].path: /etc/rancher/k3s/config.yaml conflicts with",
+		},
+		"taken directory": {
+			`{"ignition":{"version":"3.4.0"},"storage":{"files":[{"path":"/etc/cluster-api/k3s/preK3sCommands/999"}]}}`,
+			"conflicts with spec.files or with a path that is reserved for the operator",
+		},
+		"taken unit": {`{"ignition":{"version":"3.4.0"},"systemd":{"units":[{"name":"k3s-bootstrap.service"}]}}`, "is reserved for the operator"},
+		"no directory": {
+			`{"ignition":{"version":"3.4.0"},"storage":{"links":[{"path":"/etc/rancher","target":"/x"}]}}`,
+			"the generated Ignition config is invalid",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := Render(testMachine(bootdata.Worker), tt.additional)

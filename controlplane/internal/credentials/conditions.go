@@ -98,8 +98,8 @@ func (r *Report) CertificatesCondition() metav1.Condition {
 	} else if r.MachineExpiry != "" {
 		c.Reason, c.Message = controlplanev1.MachineCertificatesExpireSoonReason, r.MachineExpiry
 	} else if r.Certificates != nil && lostRoot(r.Certificates, r.Record) != "" {
-		c.Message = fmt.Sprintf("Secret %s with the root CA is missing, and the servers have no copy of its key. The CAs cannot be rotated until you restore the Secret from a backup",
-			certs.Root.SecretName(r.Cluster.Name))
+		c.Message = fmt.Sprintf("Secret %s with the root CA is missing, and the servers have no copy of its key. "+
+			"The CAs cannot be rotated until you restore the Secret from a backup", certs.Root.SecretName(r.Cluster.Name))
 	}
 	return c
 }
@@ -174,7 +174,8 @@ func (r *Report) IsolationCondition() metav1.Condition {
 		names[i] = purpose.SecretName(r.Cluster.Name)
 		protectsEtcd := purpose == certs.EtcdCA || purpose == certs.EtcdPeerCA
 		if r.EmbeddedEtcd && protectsEtcd {
-			exposure = " A worker that can reach port 2379 or 2380 of a server may be able to read and write all data in etcd. Allow traffic on these ports only between servers."
+			exposure = " A worker that can reach port 2379 or 2380 of a server may be able to read and write all data in etcd. " +
+				"Allow traffic on these ports only between servers."
 		}
 	}
 	c.Status, c.Reason = metav1.ConditionFalse, controlplanev1.CertificatesShareRootReason

@@ -31,7 +31,8 @@ func TestReconcile_CreatesSecretsControlledByAnOwnerOfAnyKind(t *testing.T) {
 	var names []string
 	for _, secret := range secrets.Items {
 		names = append(names, secret.Name)
-		assert.Equal(t, []metav1.OwnerReference{*metav1.NewControllerRef(f.Owner.Object, ownerKind), clustersecret.ClusterReference(f.Cluster)}, secret.OwnerReferences, secret.Name)
+		wantOwners := []metav1.OwnerReference{*metav1.NewControllerRef(f.Owner.Object, ownerKind), clustersecret.ClusterReference(f.Cluster)}
+		assert.Equal(t, wantOwners, secret.OwnerReferences, secret.Name)
 	}
 	want := []string{"c1-token", "c1-kubeconfig"}
 	for _, purpose := range []certs.Purpose{certs.Root, certs.ServerCA, certs.ClientCA, certs.EtcdCA, certs.EtcdPeerCA, certs.ServiceAccount} {

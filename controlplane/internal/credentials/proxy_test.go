@@ -20,7 +20,8 @@ func TestProxy_UsesEitherSecretAndNeverADirectConnection(t *testing.T) {
 		return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: name}, Data: map[string][]byte{"value": []byte(value)}}
 	}
 	site := secret("site", "socks5://referenced")
-	kubeconfig := secret("c-kubeconfig", "current-context: c\ncontexts: [{name: c, context: {cluster: c}}]\nclusters: [{name: c, cluster: {proxy-url: 'socks5://stored'}}]")
+	kubeconfig := secret("c-kubeconfig", "current-context: c\ncontexts: [{name: c, context: {cluster: c}}]\n"+
+		"clusters: [{name: c, cluster: {proxy-url: 'socks5://stored'}}]")
 	for _, tc := range []struct {
 		secrets []client.Object
 		want    string

@@ -149,7 +149,8 @@ func (r *Reconciler) restart(ctx context.Context, s *scope, p *plan) error {
 	if err := r.delete(ctx, p.restart.Pod); err != nil {
 		return err
 	}
-	r.Recorder.Eventf(s.controlPlane, p.restart.Pod, corev1.EventTypeNormal, "RestartingServer", "Delete", "Deleted Pod %s, because it is outdated", p.restart.Name)
+	r.Recorder.Eventf(s.controlPlane, p.restart.Pod, corev1.EventTypeNormal, "RestartingServer", "Delete",
+		"Deleted Pod %s, because it is outdated", p.restart.Name)
 	return nil
 }
 

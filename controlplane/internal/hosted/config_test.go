@@ -17,7 +17,8 @@ func TestDecide_CreatesNoServerWithAnAddressOfTheWrongFamily(t *testing.T) {
 	s.pods, balancer.Ingress = nil, []corev1.LoadBalancerIngress{{IP: "2001:db8::10"}}
 
 	assert.Nil(t, s.replan(t).servers)
-	require.ErrorContains(t, s.config.verdict(), speccheck.HostedAddress+" makes the server advertise an IPv6 address, but the first range of serverConfig.serviceCidr is IPv4")
+	require.ErrorContains(t, s.config.verdict(), speccheck.HostedAddress+" makes the server advertise an IPv6 address, "+
+		"but the first range of serverConfig.serviceCidr is IPv4")
 	assert.Equal(t, controlplanev1.SpecInvalidReason, s.config.verdict().Reason)
 	assert.True(t, s.config.allowsServices(), "an annotation may request a different address")
 

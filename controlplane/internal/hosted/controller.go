@@ -246,7 +246,9 @@ func (r *Reconciler) reconcile(ctx context.Context, s *scope) (time.Duration, er
 }
 
 // patch writes a change to the control plane, outside its status, with an optimistic lock. The write triggers the next reconcile.
-func (r *Reconciler) patch(ctx context.Context, controlPlane *controlplanev1.KThreesHostedControlPlane, change func(*controlplanev1.KThreesHostedControlPlane)) error {
+func (r *Reconciler) patch(
+	ctx context.Context, controlPlane *controlplanev1.KThreesHostedControlPlane, change func(*controlplanev1.KThreesHostedControlPlane),
+) error {
 	changed := controlPlane.DeepCopy()
 	change(changed)
 	if err := r.Client.Patch(ctx, changed, client.MergeFromWithOptions(controlPlane, client.MergeFromWithOptimisticLock{})); client.IgnoreNotFound(err) != nil {

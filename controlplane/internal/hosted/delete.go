@@ -73,7 +73,8 @@ func (r *Reconciler) reconcileDelete(ctx context.Context, s *scope) error {
 		}
 	}
 	slices.Sort(waiting)
-	r.reportDeleting(s, controlplanev1.WaitingForServersDeletionReason, "Waiting for the servers' objects to be deleted: "+clog.StringListToString(slices.Compact(waiting)))
+	objects := clog.StringListToString(slices.Compact(waiting))
+	r.reportDeleting(s, controlplanev1.WaitingForServersDeletionReason, "Waiting for the servers' objects to be deleted: "+objects)
 	return errors.Join(errs...)
 }
 

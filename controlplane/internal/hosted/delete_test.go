@@ -36,7 +36,8 @@ func TestReconcile_FromAStaleCacheLeavesTheCopiesToTheGarbageCollector(t *testin
 	c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(cluster, controlPlane, secret).Build()
 	r := &Reconciler{Client: c, APIReader: c}
 	reconcile := func() error {
-		_, err := r.reconcile(t.Context(), &scope{facts: facts{cluster: cluster, controlPlane: controlPlane.DeepCopy()}, memory: r.memories.Of(cluster, controlPlane)})
+		known := facts{cluster: cluster, controlPlane: controlPlane.DeepCopy()}
+		_, err := r.reconcile(t.Context(), &scope{facts: known, memory: r.memories.Of(cluster, controlPlane)})
 		return err
 	}
 

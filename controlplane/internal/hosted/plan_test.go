@@ -30,10 +30,12 @@ var (
 func running(t *testing.T, replicas int32) *scope {
 	t.Helper()
 	s := &scope{now: now, facts: facts{
-		cluster:      &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Name: "a"}},
-		controlPlane: &controlplanev1.KThreesHostedControlPlane{ObjectMeta: metav1.ObjectMeta{Name: "a", CreationTimestamp: created, Annotations: map[string]string{}}},
-		record:       &initialization.Record{Time: created, Served: true, ClusterUID: "uid", Certificates: map[string]string{"ca": "fingerprint"}},
-		services:     map[string]*corev1.Service{},
+		cluster: &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Name: "a"}},
+		controlPlane: &controlplanev1.KThreesHostedControlPlane{
+			ObjectMeta: metav1.ObjectMeta{Name: "a", CreationTimestamp: created, Annotations: map[string]string{}},
+		},
+		record:   &initialization.Record{Time: created, Served: true, ClusterUID: "uid", Certificates: map[string]string{"ca": "fingerprint"}},
+		services: map[string]*corev1.Service{},
 	}}
 	s.spec().Version, s.spec().Replicas, s.spec().ControlPlaneEndpoint = "v1.36.3+k3s1", &replicas, clusterv1.APIEndpoint{Host: "a.example.com", Port: 6443}
 	if s.claim = (&corev1.PersistentVolumeClaim{}); replicas > 1 {
@@ -129,8 +131,14 @@ func TestDecide_RestartsOneServerAtATime(t *testing.T) {
 		"a downgrade":            {1, func(s *scope) { s.spec().Version = "v1.36.2+k3s1" }, "", 1, controlplanev1.SpecInvalidReason},
 		"a skipped minor":        {1, func(s *scope) { s.spec().Version = "v1.38.0+k3s1" }, "", 1, controlplanev1.SpecInvalidReason},
 		"a datastore in the Pod": {3, func(s *scope) { s.spec().ServerConfig.Datastore.Endpoint = "sqlite:///tmp/x" }, "", 3, controlplanev1.SpecInvalidReason},
-		"a different endpoint":   {1, func(s *scope) { s.cluster.Spec.ControlPlaneEndpoint = clusterv1.APIEndpoint{Host: "b", Port: 6443} }, "", 1, controlplanev1.SpecInvalidReason},
-		"a lost record":          {1, func(s *scope) { s.record = &initialization.Record{} }, "", 1, controlplanev1.WaitingForCredentialsReason},
+		"a different endpoint": {
+			1,
+			func(s *scope) { s.cluster.Spec.ControlPlaneEndpoint = clusterv1.APIEndpoint{Host: "b", Port: 6443} },
+			"",
+			1,
+			controlplanev1.SpecInvalidReason,
+		},
+		"a lost record": {1, func(s *scope) { s.record = &initialization.Record{} }, "", 1, controlplanev1.WaitingForCredentialsReason},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := running(t, tc.replicas)
@@ -173,13 +181,17 @@ func TestState_AllowsNewKeysOnlyWithoutEvidenceOfACluster(t *testing.T) {
 		phase  initialization.Phase
 		lost   bool
 	}{
-		"new":                       {forget, initialization.NotStarted, false},
-		"seeding":                   {func(s *scope) { forget(s); s.record.Time = created }, initialization.Starting, false},
-		"restored while seeding":    {func(s *scope) { forget(s); s.record.Time = metav1.NewTime(created.Add(-time.Second)) }, initialization.Served, true},
-		"only a claim":              {func(s *scope) { forget(s); s.claim = &corev1.PersistentVolumeClaim{} }, initialization.Served, false},
-		"only a StatefulSet":        {func(s *scope) { forget(s); s.statefulSet = &appsv1.StatefulSet{} }, initialization.Served, true},
-		"only an invalid record":    {func(s *scope) { forget(s); s.recordErr = assert.AnError }, initialization.Served, true},
-		"only the status":           {func(s *scope) { forget(s); s.controlPlane.Status.Initialization.ControlPlaneInitialized = new(true) }, initialization.Served, true},
+		"new":                    {forget, initialization.NotStarted, false},
+		"seeding":                {func(s *scope) { forget(s); s.record.Time = created }, initialization.Starting, false},
+		"restored while seeding": {func(s *scope) { forget(s); s.record.Time = metav1.NewTime(created.Add(-time.Second)) }, initialization.Served, true},
+		"only a claim":           {func(s *scope) { forget(s); s.claim = &corev1.PersistentVolumeClaim{} }, initialization.Served, false},
+		"only a StatefulSet":     {func(s *scope) { forget(s); s.statefulSet = &appsv1.StatefulSet{} }, initialization.Served, true},
+		"only an invalid record": {func(s *scope) { forget(s); s.recordErr = assert.AnError }, initialization.Served, true},
+		"only the status": {
+			func(s *scope) { forget(s); s.controlPlane.Status.Initialization.ControlPlaneInitialized = new(true) },
+			initialization.Served,
+			true,
+		},
 		"only the Cluster's status": {func(s *scope) { forget(s); s.cluster.Status.Initialization.ControlPlaneInitialized = new(true) }, initialization.Served, true},
 		"only a bootstrapped worker": {func(s *scope) {
 			forget(s)

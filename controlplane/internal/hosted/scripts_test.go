@@ -59,7 +59,11 @@ func TestStartScript_GivesK3sKeysOnlyWhenItSeeds(t *testing.T) {
 		// want is K3s' arguments and files, or empty if K3s must not start.
 		want string
 	}{
-		"seeding an empty volume":   {map[string]string{"/data/lost+found/x": "", "/seed/server/tls/ca.key": "k"}, true, started + "server/tls/ca.key\nserver/db/lost+found/x\n"},
+		"seeding an empty volume": {
+			map[string]string{"/data/lost+found/x": "", "/seed/server/tls/ca.key": "k"},
+			true,
+			started + "server/tls/ca.key\nserver/db/lost+found/x\n",
+		},
 		"a database":                {map[string]string{"/data/state.db": "data"}, false, started + "server/db/state.db\n"},
 		"a leftover seed":           {map[string]string{"/seed/server/tls/ca.key": "k"}, false, started},
 		"an external datastore":     {nil, false, started},
@@ -118,7 +122,8 @@ func TestProbes_StopAServerOnlyForADifferentCluster(t *testing.T) {
 			}))
 			defer server.Close()
 			c := newContainer(t)
-			c.write(t, kubeconfigPath, fmt.Sprintf("{current-context: c, contexts: [{name: c, context: {cluster: c}}], clusters: [{name: c, cluster: {server: %q}}]}", server.URL))
+			c.write(t, kubeconfigPath, fmt.Sprintf("{current-context: c, contexts: [{name: c, context: {cluster: c}}], "+
+				"clusters: [{name: c, cluster: {server: %q}}]}", server.URL))
 			out, _, ready := c.run(t, readyScript, path, "CLUSTER_UID="+tc.uid)
 			assert.Equal(t, tc.ready, ready, out)
 			out, message, live := c.run(t, liveScript, path, "CLUSTER_UID="+tc.uid)

@@ -41,11 +41,14 @@ func TestReconcile_ReleasesAMachineOnlyIfItsOwnHostIsCleaned(t *testing.T) {
 			machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "m", Finalizers: []string{clusterv1.MachineFinalizer}}}
 			machine.Spec.InfrastructureRef = clusterv1.ContractVersionedObjectReference{APIGroup: group, Kind: Kind, Name: "r"}
 			remote := &unstructured.Unstructured{}
-			require.NoError(t, yaml.Unmarshal([]byte(`{apiVersion: `+group+`/v1beta2, kind: RemoteMachine, metadata: {namespace: ns, name: r, finalizers: [a]}, spec: `+tc.spec+`}`), remote))
+			manifest := `{apiVersion: ` + group + `/v1beta2, kind: RemoteMachine, metadata: {namespace: ns, name: r, finalizers: [a]}, spec: ` + tc.spec + `}`
+			require.NoError(t, yaml.Unmarshal([]byte(manifest), remote))
 			if tc.deletedFor > 0 {
 				remote.SetDeletionTimestamp(new(metav1.NewTime(time.Now().Add(-tc.deletedFor))))
 			}
-			crd := &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: "remotemachines." + group, Labels: map[string]string{"cluster.x-k8s.io/v1beta2": "v1beta2"}}}
+			crd := &apiextensionsv1.CustomResourceDefinition{
+				ObjectMeta: metav1.ObjectMeta{Name: "remotemachines." + group, Labels: map[string]string{"cluster.x-k8s.io/v1beta2": "v1beta2"}},
+			}
 			c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(machine, remote, crd).WithStatusSubresource(machine).Build()
 			reconcile := func() (resourceVersion string) {
 				_, err := (&Reconciler{Client: c, APIReader: c}).Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(machine)})

@@ -64,7 +64,8 @@ func (r *remoteMachine) obstacle(now time.Time) *metav1.Condition {
 	provisioned, known := strings.CutPrefix(r.Spec.ProviderID, "remote-machine://")
 	switch {
 	case known && provisioned != assigned:
-		return blocked(wrongHostReason, fmt.Sprintf("The Machine runs on %s, but the cleanup of RemoteMachine %s would erase %s. Release", provisioned, r.Name, assigned))
+		message := fmt.Sprintf("The Machine runs on %s, but the cleanup of RemoteMachine %s would erase %s. Release", provisioned, r.Name, assigned)
+		return blocked(wrongHostReason, message)
 	case r.DeletionTimestamp.IsZero():
 		return nil
 	case r.Spec.Address == "":

@@ -128,7 +128,9 @@ func readConfig(ctx context.Context, reader client.Reader, machine *clusterv1.Ma
 // readInfraObject returns an infrastructure object, or nil if it does not exist. A cached read would block forever if the
 // operator lacks permission to watch the kind. After one second it therefore falls back to the API server, which reports the
 // missing permission.
-func readInfraObject(ctx context.Context, cache, apiReader client.Reader, ref clusterv1.ContractVersionedObjectReference, namespace string) (*unstructured.Unstructured, error) {
+func readInfraObject(
+	ctx context.Context, cache, apiReader client.Reader, ref clusterv1.ContractVersionedObjectReference, namespace string,
+) (*unstructured.Unstructured, error) {
 	cached, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
 	object, err := external.GetObjectFromContractVersionedRef(cached, cache, ref, namespace)

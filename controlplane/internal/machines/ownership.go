@@ -49,7 +49,8 @@ func (g *Group) noForeignMachines() *refusal.Error {
 	controller := metav1.GetControllerOf(machine)
 	if isControlPlane(controller) {
 		return refusal.New(controlplanev1.ForeignMachinesReason, "Machine %s is controlled by %s %s, which Cluster %s does not reference. "+
-			"Delete that control plane: its servers and keys are kept, and this control plane adopts them", machine.Name, controller.Kind, controller.Name, g.Cluster.Name)
+			"Delete that control plane: its servers and keys are kept, and this control plane adopts them",
+			machine.Name, controller.Kind, controller.Name, g.Cluster.Name)
 	}
 	return refusal.New(controlplanev1.ForeignMachinesReason, "Machine %s is controlled by %s %s. This control plane will make no changes "+
 		"while Cluster %s has control plane Machines that belong to a different controller", machine.Name, controller.Kind, controller.Name, g.Cluster.Name)

@@ -85,8 +85,8 @@ func (s *Store) read(ctx context.Context) (*corev1.Secret, error) {
 func (s *Store) checkOwner(secret *corev1.Secret) *refusal.Error {
 	if !clustersecret.IsMarked(secret) {
 		return refusal.New(controlplanev1.ForeignSecretReason,
-			"Secret %s was not created by the operator, which needs that name to store the control plane's state. Copy the Secret to a different name, then delete the original",
-			secret.Name)
+			"Secret %s was not created by the operator, which needs that name to store the control plane's state. "+
+				"Copy the Secret to a different name, then delete the original", secret.Name)
 	}
 	return refusal.In(s.Keeper.Check(secret))
 }

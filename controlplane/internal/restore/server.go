@@ -51,7 +51,8 @@ func (p *planner) planRestoredServer() {
 			p.startRestore(*record.Restore)
 		}
 	case !server.DeletionTimestamp.IsZero():
-		p.waitFor(refusal.Wait(machines.DeletingReason, "Waiting for Machine %s to be deleted before it is replaced", server.Name), machines.HostBlocksDeletion(server))
+		deletion := refusal.Wait(machines.DeletingReason, "Waiting for Machine %s to be deleted before it is replaced", server.Name)
+		p.waitFor(deletion, machines.HostBlocksDeletion(server))
 		p.abandon(server, record)
 	default:
 		p.explainRestoredServer(server)

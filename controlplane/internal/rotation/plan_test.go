@@ -81,7 +81,10 @@ func TestDecide_StartsOnlyOnRequestInAHealthyCluster(t *testing.T) {
 		},
 		"a restore":              {in: inputIn(pending, func(in *Input) { in.Restore.Blocks = true }), phase: pending, message: "restore"},
 		"the request was served": {in: inputIn(completed), phase: completed},
-		"a newer request":        {in: inputIn(completed, func(in *Input) { in.After = now }, onServers("abc", func(s *Server) { s.UsesPrevious = true })), phase: preparing},
+		"a newer request": {
+			in:    inputIn(completed, func(in *Input) { in.After = now }, onServers("abc", func(s *Server) { s.UsesPrevious = true })),
+			phase: preparing,
+		},
 		"a restore brought back the previous token": {
 			in: inputIn(completed, func(in *Input) { in.Secrets.Current = previous }, unreachable), phase: pending,
 		},
@@ -110,7 +113,11 @@ func TestDecide_ChangesTheDatastoreOnlyAfterEveryServerIsStaged(t *testing.T) {
 		"an unknown server":             {in: inputIn(staging, staged, unknown), phase: staging, message: "an obstacle"},
 		"a joining worker":              {in: inputIn(staging, staged, joining), phase: staging, message: "an obstacle"},
 		"a task failed":                 {in: inputIn(staging, failedWith("", "stage/b")), phase: staging, message: "the script's message"},
-		"a server has unknown tokens":   {in: inputIn(staging, staged, onServers("b", func(s *Server) { s.UsesPrevious = false })), phase: staging, message: "Machine b to accept"},
+		"a server has unknown tokens": {
+			in:      inputIn(staging, staged, onServers("b", func(s *Server) { s.UsesPrevious = false })),
+			phase:   staging,
+			message: "Machine b to accept",
+		},
 		"the record is from a backup":   {in: inputIn(staging, staged, restarted("ab")), phase: reencrypting},
 		"all servers are staged":        {in: inputIn(staging, staged), phase: reencrypting},
 		"the operator has restarted":    {in: inputIn(reencrypting), phase: reencrypting, steps: all},
@@ -141,10 +148,14 @@ func TestDecide_RestartsOneServerAtATime(t *testing.T) {
 		"the task's success has no effect": {
 			in: inputIn(restarting, current("a"), succeeded("restart/a"), after(time.Hour)), phase: reencrypting, message: "does not use the new tokens",
 		},
-		"all servers have restarted":  {in: inputIn(restarting, restarted("abc")), phase: committing, steps: []string{"commit"}},
-		"a server lost the new token": {in: inputIn(committing, onServers("b", func(s *Server) { s.UsesNext = false })), phase: restarting, steps: []string{"restart/b"}},
-		"the agent token is stored":   {in: inputIn(committing, succeeded("commit")), phase: cleaningUp},
-		"no server is left":           {in: inputIn(restarting, unreachable, func(in *Input) { in.Stranded = true }), phase: cleaningUp},
+		"all servers have restarted": {in: inputIn(restarting, restarted("abc")), phase: committing, steps: []string{"commit"}},
+		"a server lost the new token": {
+			in:    inputIn(committing, onServers("b", func(s *Server) { s.UsesNext = false })),
+			phase: restarting,
+			steps: []string{"restart/b"},
+		},
+		"the agent token is stored": {in: inputIn(committing, succeeded("commit")), phase: cleaningUp},
+		"no server is left":         {in: inputIn(restarting, unreachable, func(in *Input) { in.Stranded = true }), phase: cleaningUp},
 	})
 }
 

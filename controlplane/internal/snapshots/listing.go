@@ -59,7 +59,8 @@ func (c *Catalog) Listing(nodes map[string]*corev1.Node, annotation string, save
 		return Listing{}
 	}
 	// These values decide which of the listed snapshots belong to the cluster.
-	_, _ = fmt.Fprintln(hash, c.ControlPlane.Generation, slices.Sorted(slices.Values(c.TokenHashes)), c.ControlPlane.Annotations[controlplanev1.TokenRotationAnnotation])
+	tokenHashes := slices.Sorted(slices.Values(c.TokenHashes))
+	_, _ = fmt.Fprintln(hash, c.ControlPlane.Generation, tokenHashes, c.ControlPlane.Annotations[controlplanev1.TokenRotationAnnotation])
 	_, _ = fmt.Fprintln(hash, saves, annotation)
 	return Listing{inputs: [sha256.Size]byte(hash.Sum(nil)), at: c.Now}
 }

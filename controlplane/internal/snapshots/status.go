@@ -50,7 +50,8 @@ func (c *Catalog) Condition(view *etcd.View, isOutdated collections.Func, notIni
 	case retention != "":
 		return condition(metav1.ConditionTrue, controlplanev1.SnapshotRetentionDiffersReason, retention)
 	case last == nil:
-		return condition(metav1.ConditionTrue, controlplanev1.SnapshotPendingReason, fmt.Sprintf("Waiting for the first snapshot of the schedule %q", settings.Schedule))
+		message := fmt.Sprintf("Waiting for the first snapshot of the schedule %q", settings.Schedule)
+		return condition(metav1.ConditionTrue, controlplanev1.SnapshotPendingReason, message)
 	case !last.InBucket():
 		return condition(metav1.ConditionTrue, controlplanev1.SnapshotsOnServersReason, "Snapshots are stored only on the servers' disks and are lost with "+
 			"the servers. Configure a bucket in spec.kthreesConfigSpec.serverConfig.etcdSnapshots.s3")
@@ -111,8 +112,8 @@ func (c *Catalog) retentionDifference(isOutdated collections.Func) string {
 	kept, requested := k3s.S3Retention(desired.Apply(&spec.KThreesConfigSpec), spec.Version)
 	// If s3.retention is unset, the spec requests the number in etcdSnapshots.retention, but older K3s versions keep 5.
 	if kept != requested {
-		return fmt.Sprintf("K3s %s keeps %d snapshots in the bucket by default, not %d. Set spec.kthreesConfigSpec.serverConfig.etcdSnapshots.s3.retention, then run %s",
-			spec.Version, kept, requested, restart)
+		return fmt.Sprintf("K3s %s keeps %d snapshots in the bucket by default, not %d. "+
+			"Set spec.kthreesConfigSpec.serverConfig.etcdSnapshots.s3.retention, then run %s", spec.Version, kept, requested, restart)
 	}
 	for _, name := range machines.Names(c.Active()) {
 		machine := c.Machines[name]

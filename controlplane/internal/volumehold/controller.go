@@ -74,7 +74,11 @@ type Reconciler struct {
 func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
 	r.Client = clusterindex.Client(r.Client, mgr.GetFieldIndexer())
 	options, reconciler := isolation.Workers(mgr.GetLogger(), options, r)
-	specOrMetadata := predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, predicate.LabelChangedPredicate{}, predicate.AnnotationChangedPredicate{})
+	specOrMetadata := predicate.Or[client.Object](
+		predicate.GenerationChangedPredicate{},
+		predicate.LabelChangedPredicate{},
+		predicate.AnnotationChangedPredicate{},
+	)
 	err := ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).
 		WithOptions(options).
@@ -145,7 +149,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 // read returns the facts from the management cluster. The Machines share their data with the cache.
 func (r *Reconciler) read(ctx context.Context, cluster *clusterv1.Cluster) (*facts, error) {
 	list := &clusterv1.MachineList{}
-	err := r.Client.List(ctx, list, client.InNamespace(cluster.Namespace), client.MatchingLabels{clusterv1.ClusterNameLabel: cluster.Name}, client.UnsafeDisableDeepCopy)
+	ofCluster := client.MatchingLabels{clusterv1.ClusterNameLabel: cluster.Name}
+	err := r.Client.List(ctx, list, client.InNamespace(cluster.Namespace), ofCluster, client.UnsafeDisableDeepCopy)
 	if err != nil {
 		return nil, fmt.Errorf("listing the Machines of Cluster %s: %w", cluster.Name, err)
 	}

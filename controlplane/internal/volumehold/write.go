@@ -66,7 +66,9 @@ func setConditions(machine *clusterv1.Machine, d desired, now metav1.Time) {
 		conditions.Delete(machine, recorded)
 	}
 	if d.renews {
-		conditions.Set(machine, metav1.Condition{Type: recorded, Status: metav1.ConditionTrue, Reason: controlplanev1.ListedBeforeOutageReason, LastTransitionTime: now})
+		conditions.Set(machine, metav1.Condition{
+			Type: recorded, Status: metav1.ConditionTrue, Reason: controlplanev1.ListedBeforeOutageReason, LastTransitionTime: now,
+		})
 	}
 }
 

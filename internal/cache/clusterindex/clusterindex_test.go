@@ -110,6 +110,7 @@ func TestList_FollowsAChangedLabel(t *testing.T) {
 
 func TestList_FallsBackForAnUncachedClient(t *testing.T) {
 	namespace, informers, _ := newFleet(t)
-	found := names(t, Client(env.Client, informers), &clusterv1.MachineList{}, client.InNamespace(namespace), client.MatchingLabels{clusterv1.ClusterNameLabel: "a"})
+	ofCluster := client.MatchingLabels{clusterv1.ClusterNameLabel: "a"}
+	found := names(t, Client(env.Client, informers), &clusterv1.MachineList{}, client.InNamespace(namespace), ofCluster)
 	assert.ElementsMatch(t, []string{"a-server", "a-worker"}, found)
 }

@@ -50,19 +50,28 @@ func TestLastError_QuotesNoSecret(t *testing.T) {
 	h.Write(serverDir+"cred/passwd", "rotated,node,node,k3s:agent\n")
 	script := "set -eu; export LC_ALL=C; TASK_DATA_DIR=" + taskhost.DataDir + " unit=k3s.service\n" + k3sunit.Functions + logFunctions + "last_error 100"
 	for name, tc := range map[string]struct{ log, want string }{
-		"no error":       {logTime + `level=error msg="Failed to connect"`, ""},
-		"earlier error":  {"\n99 " + fatal + `before the update"`, ""},
-		"last error":     {fatal + "first\"\n100 " + fatal + `second"`, "second"},
-		"later fallout":  {shutdown + "\\\"kubelet exited\\\"\"\n100 " + fatal + `failed to start controllers: context canceled"`, "kubelet exited"},
-		"tokens":         {fatal + `Error: invalid token hunter, --dashed, rotated or K10abc::server:hunter for server"`, "invalid token ..., ..., ... or ... for server"},
-		"settings":       {fatal + `key correct horse and Battery-staple or sesame"`, "key ... and ... or ..."},
-		"unit":           {fatal + `secret and swordfish and letmein"`, "... and ... and ..."},
-		"unknown values": {fatal + `open /a/b: 0123abcd or https://u:p@host or \"quoted\" or a=b or MixedCase or $(reboot) *"`, "open ...: ... or ... or ... or ... or ... or ..."},
-		"flag":           {shutdown + `\"kubelet exited: invalid argument \\\"many\\\" for \\\"--max-pods\\\" flag\""`, "kubelet exited: invalid argument ... for --max-pods flag"},
-		"recovered":      {fatal + `apiserver panic: bad key" stack="goroutine 1 [running]"`, "apiserver panic: bad key"},
-		"panic":          {"panic: cannot open database", "panic: cannot open database"},
-		"klog":           {"F0101 00:00:00.000000    1 hooks.go:204] hook failed", "hook failed"},
-		"long":           {fatal + strings.Repeat("very ", 40) + `long"`, strings.Repeat("very ", 28) + "..."},
+		"no error":      {logTime + `level=error msg="Failed to connect"`, ""},
+		"earlier error": {"\n99 " + fatal + `before the update"`, ""},
+		"last error":    {fatal + "first\"\n100 " + fatal + `second"`, "second"},
+		"later fallout": {shutdown + "\\\"kubelet exited\\\"\"\n100 " + fatal + `failed to start controllers: context canceled"`, "kubelet exited"},
+		"tokens": {
+			fatal + `Error: invalid token hunter, --dashed, rotated or K10abc::server:hunter for server"`,
+			"invalid token ..., ..., ... or ... for server",
+		},
+		"settings": {fatal + `key correct horse and Battery-staple or sesame"`, "key ... and ... or ..."},
+		"unit":     {fatal + `secret and swordfish and letmein"`, "... and ... and ..."},
+		"unknown values": {
+			fatal + `open /a/b: 0123abcd or https://u:p@host or \"quoted\" or a=b or MixedCase or $(reboot) *"`,
+			"open ...: ... or ... or ... or ... or ... or ...",
+		},
+		"flag": {
+			shutdown + `\"kubelet exited: invalid argument \\\"many\\\" for \\\"--max-pods\\\" flag\""`,
+			"kubelet exited: invalid argument ... for --max-pods flag",
+		},
+		"recovered": {fatal + `apiserver panic: bad key" stack="goroutine 1 [running]"`, "apiserver panic: bad key"},
+		"panic":     {"panic: cannot open database", "panic: cannot open database"},
+		"klog":      {"F0101 00:00:00.000000    1 hooks.go:204] hook failed", "hook failed"},
+		"long":      {fatal + strings.Repeat("very ", 40) + `long"`, strings.Repeat("very ", 28) + "..."},
 	} {
 		t.Run(name, func(t *testing.T) {
 			h.Write(taskhost.Log, "100 "+tc.log+"\n")

@@ -52,9 +52,12 @@ func TestFunction_KeepsTheAddressUntilASuccessorHasTheLease(t *testing.T) {
 	const announced = wait + "sleep 4 while suspended\n"
 	const deleted = "ip address del 192.0.2.10/32 dev eth0 while suspended\nkilled\n"
 	for name, tc := range map[string]struct{ variables, want string }{
-		"the holder":                 {"", release + announced + deleted},
-		"no successor":               {"NO_SUCCESSOR=true", release + wait + deleted},
-		"IPv6":                       {"ADDRESS=fd00::10 HELD=fd00::10/128", release + "ip address del fd00::10/128 dev eth0 while suspended\n" + announced + "killed\n"},
+		"the holder":   {"", release + announced + deleted},
+		"no successor": {"NO_SUCCESSOR=true", release + wait + deleted},
+		"IPv6": {
+			"ADDRESS=fd00::10 HELD=fd00::10/128",
+			release + "ip address del fd00::10/128 dev eth0 while suspended\n" + announced + "killed\n",
+		},
 		"a refused release":          {"REFUSED=true", release},
 		"a different holder":         {"HELD=192.0.2.100/24", ""},
 		"a sole server":              {`NODES='node/a\n'`, ""},

@@ -36,7 +36,9 @@ type informer struct {
 }
 
 // AddEventHandlerWithOptions implements [cache.Informer]. It ignores the options, so there is no periodic resync.
-func (i informer) AddEventHandlerWithOptions(handler toolscache.ResourceEventHandler, _ toolscache.HandlerOptions) (toolscache.ResourceEventHandlerRegistration, error) {
+func (i informer) AddEventHandlerWithOptions(
+	handler toolscache.ResourceEventHandler, _ toolscache.HandlerOptions,
+) (toolscache.ResourceEventHandlerRegistration, error) {
 	i.nodes.addHandler(handler)
 	return registration{nodes: i.nodes}, nil
 }

@@ -116,7 +116,10 @@ func (e nodeEvents) decode() (watch.EventType, runtime.Object, error) {
 		}
 	case watch.Error:
 		// Ignore err: the field status of a Status is a string, which the decoder reports and skips.
-		return event.Type, &metav1.Status{Status: metav1.StatusFailure, Code: object.Code, Reason: object.Reason, Message: text.Truncate(object.Message, maxMessage)}, nil
+		return event.Type, &metav1.Status{
+			Status: metav1.StatusFailure, Code: object.Code, Reason: object.Reason,
+			Message: text.Truncate(object.Message, maxMessage),
+		}, nil
 	case watch.Added, watch.Modified, watch.Deleted, watch.Bookmark:
 		if err == nil && object.Kind == "Node" {
 			return event.Type, object.node(), nil

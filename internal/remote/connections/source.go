@@ -26,7 +26,9 @@ type subscriber struct {
 // [clustercache.WatchForProbeFailure], it also enqueues them once when no probe has succeeded for that duration.
 //
 // Events before the start of the source are dropped. A controller misses nothing, because its workers start after its sources.
-func (c *Cache) GetClusterSource(_ string, mapFunc func(context.Context, client.Object) []ctrl.Request, opts ...clustercache.GetClusterSourceOption) source.Source {
+func (c *Cache) GetClusterSource(
+	_ string, mapFunc func(context.Context, client.Object) []ctrl.Request, opts ...clustercache.GetClusterSourceOption,
+) source.Source {
 	var outages []time.Duration
 	for _, opt := range opts {
 		if outage, ok := opt.(clustercache.WatchForProbeFailure); ok {

@@ -29,7 +29,9 @@ type page[T any] struct {
 
 // EachItem lists the objects of a kind in pages, decodes each into a T, and calls visit. A page beyond the limits of [Body] is halved
 // up to three times. visit must keep only a bounded part of an object. EachItem returns [ErrTooLarge] if the list has more than 10,000 objects.
-func EachItem[T any](ctx context.Context, reader client.Reader, kind schema.GroupVersionKind, pageSize int, visit func(*T) error, opts ...client.ListOption) error {
+func EachItem[T any](
+	ctx context.Context, reader client.Reader, kind schema.GroupVersionKind, pageSize int, visit func(*T) error, opts ...client.ListOption,
+) error {
 	smallest := max(pageSize/8, 1)
 	for next, items := "", 0; items < maxItems; {
 		var p page[T]

@@ -58,11 +58,21 @@ func TestParsePrivateKey_ReadsCommonFormatsAndNamesAPassphrase(t *testing.T) {
 	protected, err := ssh.MarshalPrivateKeyWithPassphrase(private, "", []byte("a"))
 	require.NoError(t, err)
 	block := func(kind string) string { return string(pem.EncodeToMemory(&pem.Block{Type: kind, Bytes: encoded})) }
-	for _, content := range []string{strings.TrimSpace(key.PEM), "\ufeff" + strings.ReplaceAll(key.PEM, "\n", "\r\n  "), block("EC PARAMETERS") + block("EC PRIVATE KEY")} {
+	contents := []string{
+		strings.TrimSpace(key.PEM),
+		"\ufeff" + strings.ReplaceAll(key.PEM, "\n", "\r\n  "),
+		block("EC PARAMETERS") + block("EC PRIVATE KEY"),
+	}
+	for _, content := range contents {
 		_, err := ParsePrivateKey([]byte(content))
 		assert.NoError(t, err)
 	}
-	for content, want := range map[string]string{string(pem.EncodeToMemory(protected)): "passphrase", block("ENCRYPTED PRIVATE KEY"): "passphrase", key.Line: ".pub"} {
+	wantByContent := map[string]string{
+		string(pem.EncodeToMemory(protected)): "passphrase",
+		block("ENCRYPTED PRIVATE KEY"):        "passphrase",
+		key.Line:                              ".pub",
+	}
+	for content, want := range wantByContent {
 		_, err := ParsePrivateKey([]byte(content))
 		assert.ErrorContains(t, err, want)
 	}

@@ -173,7 +173,8 @@ func (t *Target) login(conn net.Conn) (*ssh.Client, *refusal.Error) {
 }
 
 func (t *Target) unreachable(cause string) *refusal.Error {
-	return refusal.New(infrav1.UnreachableReason, "Failed to connect to %s: %s. Check that the host is running, and that %s can reach it", t.hostPort, cause, t.client)
+	return refusal.New(infrav1.UnreachableReason, "Failed to connect to %s: %s. "+
+		"Check that the host is running, and that %s can reach it", t.hostPort, cause, t.client)
 }
 
 func (t *Target) untrusted(cause string) *refusal.Error {

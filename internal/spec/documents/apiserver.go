@@ -103,8 +103,10 @@ func (a APIServer) checkAnonymous(f *findings, inFile *apiserverv1.AnonymousAuth
 		f.warn(file.Source + " names an authentication file that was not checked, and K3s then allows anonymous requests by default. " +
 			"For the cis profile, add anonymous-auth=false, unless the file has the field anonymous")
 	case inFile == nil:
-		f.warn(file.Source + " names an authentication file, so K3s allows anonymous requests, which the cis profile forbids. Add anonymous: {enabled: false} to the file")
+		f.warn(file.Source + " names an authentication file, so K3s allows anonymous requests, which the cis profile forbids. " +
+			"Add anonymous: {enabled: false} to the file")
 	case inFile.Enabled && len(inFile.Conditions) == 0:
-		f.warn(file.Source + " names an authentication file that allows all anonymous requests, which the cis profile forbids. List the paths in anonymous.conditions")
+		f.warn(file.Source + " names an authentication file that allows all anonymous requests, which the cis profile forbids. " +
+			"List the paths in anonymous.conditions")
 	}
 }

@@ -28,7 +28,9 @@ func ReadAllFiles(ctx context.Context, namespace string, spec *bootstrapv1.KThre
 	return readFiles(ctx, namespace, []*bootstrapv1.KThreesConfigSpec{spec}, func(string) bool { return true }, reader)
 }
 
-func readFiles(ctx context.Context, namespace string, specs []*bootstrapv1.KThreesConfigSpec, wanted func(path string) bool, readers ...client.Reader) (DropIns, error) {
+func readFiles(
+	ctx context.Context, namespace string, specs []*bootstrapv1.KThreesConfigSpec, wanted func(path string) bool, readers ...client.Reader,
+) (DropIns, error) {
 	dropIns := DropIns{}
 	for _, spec := range specs {
 		for i := range spec.Files {
