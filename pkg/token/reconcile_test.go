@@ -296,7 +296,8 @@ func TestReconcile_RecoversFromAFailedPatch(t *testing.T) {
 	f.Client = working
 	_, err = f.reconcile()
 	require.NoError(t, err)
-	require.ElementsMatch(t, []metav1.OwnerReference{clustersecret.Reference(f.ControlPlane), clustersecret.ClusterReference(f.Cluster)}, f.read(t).OwnerReferences)
+	wantOwners := []metav1.OwnerReference{clustersecret.Reference(f.ControlPlane), clustersecret.ClusterReference(f.Cluster)}
+	require.ElementsMatch(t, wantOwners, f.read(t).OwnerReferences)
 }
 
 func TestReconcile_UsesTheDataOfAConcurrentWriter(t *testing.T) {
