@@ -70,7 +70,7 @@ func run(ctx context.Context, p cli.Program, args []string, out, errOut io.Write
 		return exitNegative
 	}
 	fmt.Fprintln(errOut, "Error:", err)
-	if errors.As(err, new(*cli.TimeoutError)) {
+	if _, timedOut := errors.AsType[*cli.TimeoutError](err); timedOut {
 		return exitNegative
 	}
 	return exitFailed

@@ -25,14 +25,11 @@ const CommitTime = "20060102150405"
 
 // ParseBuild is the inverse of [Build.Tag].
 func ParseBuild(tag string) Build {
-	i := strings.LastIndex(tag, "-")
-	if i < 0 {
-		return Build{Version: tag}
+	version, source, _ := strings.CutLast(tag, "-")
+	if committed, hash, found := strings.Cut(source, "."); found {
+		return Build{Version: version, Committed: committed, Hash: hash}
 	}
-	if committed, hash, found := strings.Cut(tag[i+1:], "."); found {
-		return Build{Version: tag[:i], Committed: committed, Hash: hash}
-	}
-	return Build{Version: tag[:i], Hash: tag[i+1:]}
+	return Build{Version: version, Hash: source}
 }
 
 // Tag returns the tag of [BuildImage].

@@ -35,10 +35,15 @@ func Machines(machines collections.Machines) string {
 	return noun + strings.Join(slices.Sorted(maps.Keys(machines)), ", ")
 }
 
+// apiError is an error with a response of the API server.
+type apiError interface {
+	error
+	apierrors.APIStatus
+}
+
 // APIError returns the API server's own message for a failed request, or the text of any other error.
 func APIError(err error) string {
-	var status apierrors.APIStatus
-	if errors.As(err, &status) {
+	if status, ok := errors.AsType[apiError](err); ok {
 		return status.Status().Message
 	}
 	return err.Error()

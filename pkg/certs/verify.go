@@ -34,17 +34,17 @@ func (e *mismatchError) Error() string {
 // trust only the set's server CA, and must authenticate as a K3s server with a certificate from the set's client CA.
 func (s *Set) VerifyWith(ctx context.Context, servers *k3s.Supervisor) error {
 	bootstrap, err := servers.ServerBootstrap(ctx)
-	var unknownCA x509.UnknownAuthorityError
-	var status *k3s.StatusError
+	_, unknownCA := errors.AsType[x509.UnknownAuthorityError](err)
+	status, responded := errors.AsType[*k3s.StatusError](err)
 	switch {
 	case err == nil:
 		if err := s.compare(FromServerBootstrap(bootstrap)); err != nil {
 			return err
 		}
 		return s.compareCAHash(ctx, servers)
-	case errors.As(err, &unknownCA):
+	case unknownCA:
 		return &mismatchError{[]Purpose{ServerCA}}
-	case !errors.As(err, &status):
+	case !responded:
 		return err
 	}
 	switch status.Code {
@@ -101,11 +101,11 @@ func (r *reconciler) verify(ctx context.Context, set *Set) error {
 		return nil
 	}
 	err := r.Verify(ctx, set)
-	var mismatch *mismatchError
+	mismatch, mismatched := errors.AsType[*mismatchError](err)
 	switch {
 	case err == nil:
 		return nil
-	case errors.As(err, &mismatch):
+	case mismatched:
 		return refusal.New(controlplanev1.CertificatesMismatchReason,
 			"The servers use different keys or certificates than those in %s, so the kubeconfig is not renewed and new Machines cannot join. "+
 				"Check that the control plane endpoint points to this cluster's servers. "+

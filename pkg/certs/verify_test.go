@@ -155,7 +155,7 @@ func TestVerifyWith_DistinguishesKeyMismatchFromUnreachable(t *testing.T) {
 			switch {
 			case tc.fails:
 				require.Error(t, err)
-				require.False(t, errors.As(err, &mismatch))
+				require.NotErrorAs(t, err, &mismatch)
 			case tc.others == nil:
 				require.NoError(t, err)
 			default:

@@ -10,8 +10,7 @@ import (
 // root CA. Each server starts to use the new CAs when it is next restarted.
 func (s *Supervisor) ReplaceCAs(ctx context.Context, authorities Bootstrap) error {
 	_, err := s.send(ctx, s.withCert, http.MethodPut, "/v1-k3s/cert/cacerts", authorities)
-	var status *StatusError
-	if errors.As(err, &status) && status.Code == http.StatusNoContent {
+	if status, ok := errors.AsType[*StatusError](err); ok && status.Code == http.StatusNoContent {
 		return nil
 	}
 	return err

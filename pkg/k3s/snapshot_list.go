@@ -37,7 +37,7 @@ func (s *Supervisor) FindSnapshot(ctx context.Context, bucket SnapshotBucket, na
 	listClient := *s.withCert
 	listClient.Timeout = snapshotListTimeout
 	body, err := s.send(ctx, &listClient, http.MethodPost, "/db/snapshot", request)
-	if status := (*StatusError)(nil); errors.As(err, &status) && status.Code == http.StatusBadRequest && status.Message != "" {
+	if status, ok := errors.AsType[*StatusError](err); ok && status.Code == http.StatusBadRequest && status.Message != "" {
 		err = fmt.Errorf("%w: %s", err, status.Message)
 	}
 	if err != nil {

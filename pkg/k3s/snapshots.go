@@ -75,8 +75,7 @@ func (s *Supervisor) SaveSnapshotWith(ctx context.Context, name string, settings
 	defer s.withCert.CloseIdleConnections()
 	bucket := settings.Bucket
 	created, err := s.postSnapshot(ctx, name, settings)
-	var status *StatusError
-	if settings.Dir != "" && errors.As(err, &status) && status.Code == http.StatusInternalServerError {
+	if status, ok := errors.AsType[*StatusError](err); settings.Dir != "" && ok && status.Code == http.StatusInternalServerError {
 		// K3s returns status 500 if the snapshot directory does not exist, which happens on a server that was created before
 		// etcd-snapshot-dir was set. Retry with the default directory, because the rollout that replaces that server may be
 		// waiting for this snapshot.
@@ -110,11 +109,11 @@ func (s *Supervisor) postSnapshot(ctx context.Context, name string, settings Sna
 	saveClient := *s.withCert
 	saveClient.Timeout = 0
 	body, err := s.send(ctx, &saveClient, http.MethodPost, "/db/snapshot", request)
-	var status *StatusError
+	status, responded := errors.AsType[*StatusError](err)
 	switch {
-	case errors.As(err, &status) && status.Code == http.StatusBadRequest && status.Message != "":
+	case responded && status.Code == http.StatusBadRequest && status.Message != "":
 		return nil, fmt.Errorf("%w: %s", err, status.Message)
-	case errors.As(err, &status) && status.Code == http.StatusInternalServerError:
+	case responded && status.Code == http.StatusInternalServerError:
 		return nil, fmt.Errorf("%w. Check the K3s log on the server", err)
 	case err != nil:
 		return nil, err

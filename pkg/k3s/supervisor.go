@@ -304,8 +304,9 @@ func (s *Supervisor) getWithRetry(ctx context.Context, c *http.Client, path stri
 			return body, nil
 		}
 		lastErr = err
-		var status *StatusError
-		if errors.As(err, &status) && status.Code < http.StatusInternalServerError || errors.Is(err, errTimeout) {
+		status, responded := errors.AsType[*StatusError](err)
+		refused := responded && status.Code < http.StatusInternalServerError
+		if refused || errors.Is(err, errTimeout) {
 			return nil, err
 		}
 		c.CloseIdleConnections()
@@ -365,11 +366,10 @@ var errTimeout = errors.New("the request timed out")
 // withoutAddresses removes the IP addresses and ports from a network error. The error appears in a condition message, which would
 // otherwise change on every attempt because the local port differs.
 func withoutAddresses(err error) error {
-	var network *net.OpError
-	switch {
-	case os.IsTimeout(err):
+	if os.IsTimeout(err) {
 		return errTimeout
-	case errors.As(err, &network):
+	}
+	if network, ok := errors.AsType[*net.OpError](err); ok {
 		return fmt.Errorf("%s: %w", network.Op, network.Err)
 	}
 	if request, ok := errors.AsType[*url.Error](err); ok {

@@ -32,9 +32,12 @@ func (s *Supervisor) AcceptsToken(ctx context.Context, user, token string) (bool
 
 // tokenVerdict interprets the result of a request for a path that responds to a valid token with the status accepted.
 func tokenVerdict(path string, accepted int, err error) (bool, error) {
-	status := &StatusError{Code: http.StatusOK, Path: path}
+	if err == nil {
+		err = &StatusError{Code: http.StatusOK, Path: path}
+	}
+	status, responded := errors.AsType[*StatusError](err)
 	switch {
-	case err != nil && !errors.As(err, &status):
+	case !responded:
 		return false, err
 	case status.Code == accepted:
 		return true, nil

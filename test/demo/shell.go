@@ -61,8 +61,8 @@ func shell(pidFile string) error {
 		"KUBECACHEDIR=/run/environment/management/kubectl-cache",
 		"PATH="+strings.Join(path, ":"))
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, os.Stdout, os.Stderr
-	var exit *exec.ExitError
-	if err := cmd.Run(); err != nil && !errors.As(err, &exit) {
+	err = cmd.Run()
+	if _, exited := errors.AsType[*exec.ExitError](err); err != nil && !exited {
 		return fmt.Errorf("opening the shell: %w", err)
 	}
 	return nil // The exit status of the user's last command is not an error of the demo.

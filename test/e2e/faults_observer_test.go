@@ -130,7 +130,8 @@ func (o *etcdObserver) sample(ctx context.Context) {
 		o.voters = nil
 		for _, member := range views[i].members {
 			if !member.IsLearner && len(member.ClientURLs) > 0 {
-				o.addVoter(member.Name[:strings.LastIndex(member.Name, "-")], strings.TrimPrefix(member.ClientURLs[0], "https://"))
+				node, _, _ := strings.CutLast(member.Name, "-")
+				o.addVoter(node, strings.TrimPrefix(member.ClientURLs[0], "https://"))
 			}
 		}
 	}

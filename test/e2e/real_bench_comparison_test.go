@@ -53,7 +53,7 @@ func (s *dockerSuite) createAndUpgrade(t *testing.T, at *environment.Management,
 	c := &olderCluster{provider: olderDocker, cluster: &cluster{t: t, at: at, namespace: "e2e-" + name, name: name}}
 	c.create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: c.namespace}})
 	defer c.remove()
-	withoutWorkers := olderManifests[:strings.LastIndex(olderManifests, "---")]
+	withoutWorkers, _, _ := strings.CutLast(olderManifests, "---")
 	manifests := strings.NewReplacer("replicas: 1", "replicas: 3", "cloudProviderName: external", `cloudProviderName: ""`).Replace(withoutWorkers)
 	measure := func(version string) time.Duration {
 		c.version = version

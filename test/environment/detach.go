@@ -134,7 +134,8 @@ func startTime(pid int) (string, error) {
 		return "", err
 	}
 	// After the command's name in parentheses, which may hold anything.
-	fields := strings.Fields(string(data[strings.LastIndexByte(string(data), ')')+1:]))
+	_, afterName, _ := strings.CutLast(string(data), ")")
+	fields := strings.Fields(afterName)
 	if len(fields) < 20 || fields[0] == "Z" {
 		return "", os.ErrProcessDone
 	}

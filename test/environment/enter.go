@@ -188,8 +188,7 @@ func wait(cmd *exec.Cmd, s settings, lifeline io.Reader) (int, error) {
 			return 0, nil
 		case err := <-ended:
 			s.forget()
-			var exit *exec.ExitError
-			if err != nil && !errors.As(err, &exit) {
+			if _, exited := errors.AsType[*exec.ExitError](err); err != nil && !exited {
 				return 0, fmt.Errorf("waiting for the environment: %w", err)
 			}
 			return exitCode(cmd.ProcessState.Sys().(syscall.WaitStatus)), nil

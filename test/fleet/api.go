@@ -56,8 +56,10 @@ func (a kubernetesAPI) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if err == nil {
 		return
 	}
-	failure := apierrors.NewBadRequest(err.Error())
-	errors.As(err, &failure)
+	failure, ok := errors.AsType[*apierrors.StatusError](err)
+	if !ok {
+		failure = apierrors.NewBadRequest(err.Error())
+	}
 	status := failure.Status()
 	status.APIVersion, status.Kind = "v1", "Status"
 	w.Header().Set("Content-Type", runtime.ContentTypeJSON)

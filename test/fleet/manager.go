@@ -134,7 +134,8 @@ func (m *manager) cpu() (time.Duration, error) {
 		return 0, fmt.Errorf("reading the CPU time of %s: %w", m.name, err)
 	}
 	// The second field is the name in parentheses, which may contain spaces. The times are the 14th and 15th fields.
-	fields := bytes.Fields(stat[bytes.LastIndexByte(stat, ')')+1:])
+	_, afterName, _ := bytes.CutLast(stat, []byte(")"))
+	fields := bytes.Fields(afterName)
 	var ticks int64
 	for _, field := range fields[11:13] {
 		n, err := strconv.ParseInt(string(field), 10, 64)

@@ -51,7 +51,8 @@ func (b *sandbox) variable(name string) string {
 
 // advertised returns the address that the start script selects for the server.
 func (b *sandbox) advertised() string {
-	ordinal, _ := strconv.Atoi(b.pod.Name[strings.LastIndex(b.pod.Name, "-")+1:])
+	_, suffix, _ := strings.CutLast(b.pod.Name, "-")
+	ordinal, _ := strconv.Atoi(suffix)
 	if addresses := strings.Fields(b.variable("ADDRESSES")); ordinal < len(addresses) {
 		return addresses[ordinal]
 	}

@@ -139,7 +139,7 @@ func requireOnCreateAndUpdate(t *testing.T, want refusal, object func() client.O
 	require.NoError(t, env.Client.Create(ctx, updated), "creating the valid object")
 	change(updated)
 	err := env.Client.Update(ctx, updated)
-	if immutable := new(apierrors.StatusError); want == (refusal{}) && errors.As(err, &immutable) {
+	if immutable, ok := errors.AsType[*apierrors.StatusError](err); ok && want == (refusal{}) {
 		// Some accepted values can only be set at creation; that is tested on its own.
 		requireOnlyImmutable(t, immutable)
 		return

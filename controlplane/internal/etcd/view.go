@@ -135,7 +135,10 @@ func (v *View) memberNamedAfter(machine *clusterv1.Machine) *k3s.Member {
 // NodeNameOf returns the name of a member's Node, even if that Node does not exist yet, or "" if the member has not started. Member
 // names have the form <node name>-<8 hex digits>.
 func NodeNameOf(member *k3s.Member) string {
-	return member.Name[:max(strings.LastIndex(member.Name, "-"), 0)]
+	if name, _, found := strings.CutLast(member.Name, "-"); found {
+		return name
+	}
+	return ""
 }
 
 // mayHaveJoined reports whether a Machine has bootstrap data but was never matched to a Node or a member. Its server may have joined

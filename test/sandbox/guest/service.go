@@ -216,10 +216,9 @@ func (s *service) finish(ctx context.Context, err error) {
 
 // failed records how a command ended and returns the job's error.
 func (s *service) failed(err error) error {
-	var exit *exec.ExitError
 	s.update(func(st *State) {
 		st.Result = "exit-code"
-		if errors.As(err, &exit) && !exit.Exited() {
+		if exit, ok := errors.AsType[*exec.ExitError](err); ok && !exit.Exited() {
 			st.Result = "signal"
 		}
 	})

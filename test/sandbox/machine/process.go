@@ -278,7 +278,8 @@ func stat(pid int) ([]string, error) {
 		return nil, err
 	}
 	// The command's name in parentheses may hold anything.
-	fields := strings.Fields(string(data[strings.LastIndexByte(string(data), ')')+1:]))
+	_, afterName, _ := strings.CutLast(string(data), ")")
+	fields := strings.Fields(afterName)
 	if len(fields) < 20 {
 		return nil, fmt.Errorf("short stat of process %d", pid)
 	}

@@ -84,7 +84,7 @@ var errBeingDeleted = errors.New("is being deleted")
 func (w *rolloutWatcher) read(ctx context.Context, r target.Reference) (*rolloutProgress, error) {
 	progress := &rolloutProgress{Kind: r.Kind.Name, Namespace: w.client.Namespace, Name: r.Name}
 	object, err := findRollable(ctx, w.client, r)
-	if errors.As(err, &target.UnlinkedError{}) {
+	if _, unlinked := errors.AsType[target.UnlinkedError](err); unlinked {
 		progress.Message = err.Error()
 		return progress, nil
 	}

@@ -201,6 +201,6 @@ func statusError(address string, resp *http.Response, content []byte) error {
 
 // IsCode tells whether an error is an answer with that HTTP status.
 func IsCode(err error, code int) bool {
-	var answer *Error
-	return errors.As(err, &answer) && answer.Code == code
+	answer, ok := errors.AsType[*Error](err)
+	return ok && answer.Code == code
 }

@@ -179,8 +179,8 @@ func (s *Server) initialCluster(members []*etcdserverpb.Member) (cluster []strin
 
 // nodeNameOf strips the random part of a member's name.
 func nodeNameOf(member string) string {
-	if i := strings.LastIndex(member, "-"); i > 1 {
-		return member[:i]
+	if name, _, _ := strings.CutLast(member, "-"); len(name) > 1 {
+		return name
 	}
 	return member
 }

@@ -97,11 +97,11 @@ func observe(running *embed.Etcd) observation {
 // to ask for. It is got by registering another one of the same name: gathering
 // all metrics would take most of the time of a server at rest.
 var peersGauge = sync.OnceValue(func() prometheus.Collector {
-	var registered prometheus.AlreadyRegisteredError
 	err := prometheus.Register(prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Namespace: "etcd", Subsystem: "network", Name: "active_peers", Help: "The current number of active peer connections.",
 	}, []string{"Local", "Remote"}))
-	if !errors.As(err, &registered) {
+	registered, ok := errors.AsType[prometheus.AlreadyRegisteredError](err)
+	if !ok {
 		panic("etcd counts its peers in another way now")
 	}
 	return registered.ExistingCollector
