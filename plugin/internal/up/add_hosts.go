@@ -18,46 +18,55 @@ import (
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts"
 	"github.com/capk3s/capk3s/internal/remote/sshauth"
+	"github.com/capk3s/capk3s/plugin/internal/target"
 )
 
 // replicasAnnotation is on a new KThreesSSHHost until its pool is scaled up. It has the replicas from before, so that an interrupted
 // command scales up exactly once.
 const replicasAnnotation = "infrastructure.cluster.x-k8s.io/k3s-previous-replicas"
 
+const addressProcedure = "https://github.com/capk3s/capk3s/blob/main/docs/existing-host-operations.md#change-the-address-of-a-host"
+
+// hostAdder adds the hosts of the command line to a cluster that manages itself.
+type hostAdder struct {
+	name      string
+	blueprint *blueprint
+	hosts     hostSet
+	client    *target.Management
+	progress  *progress
+}
+
 // addHosts creates the objects of new hosts, and scales up to use them. Hosts that the cluster already has change no replicas, so the
 // command never undoes a scale-down.
-func (r *run) addHosts(ctx context.Context) error {
-	if !r.namesHosts() {
-		return nil
-	}
+func (a hostAdder) addHosts(ctx context.Context) error {
 	var conflict error
-	err := r.await(ctx, "Adding the hosts", func() error {
-		live, err := readCluster(ctx, r.client, r.name)
+	err := a.progress.await(ctx, a.name, "Adding the hosts", func() error {
+		live, err := readCluster(ctx, a.client, a.name)
 		if err != nil {
 			return err
 		}
-		if conflict = r.conflictWith(live); conflict != nil {
+		if conflict = a.conflictWith(live); conflict != nil {
 			return nil //nolint:nilerr // A retry cannot resolve a conflict.
 		}
-		for _, h := range r.hosts {
-			if err := r.addHost(ctx, h, live); err != nil {
+		for _, h := range a.hosts {
+			if err := a.addHost(ctx, h, live); err != nil {
 				return err
 			}
 		}
-		return r.scaleUp(ctx, live)
+		return a.scaleUp(ctx, live)
 	})
 	return cmp.Or(err, conflict)
 }
 
 // conflictWith returns an error if a host on the command line contradicts the cluster's objects.
-func (r *run) conflictWith(live *liveCluster) error {
+func (a hostAdder) conflictWith(live *liveCluster) error {
 	for _, object := range live.hosts.Items {
-		h := r.host(object.Name)
-		alias := slices.IndexFunc(r.hosts, func(other *host) bool { return other != h && other.spec.Address == object.Spec.Address })
-		wasServer := object.Spec.Pool == r.blueprint.serverPool()
+		h := a.hosts.find(object.Name)
+		alias := slices.IndexFunc(a.hosts, func(other *host) bool { return other != h && other.spec.Address == object.Spec.Address })
+		wasServer := object.Spec.Pool == a.blueprint.serverPool()
 		switch {
 		case alias >= 0:
-			return fmt.Errorf("host %s is already in the cluster as %s: use that name", r.hosts[alias].name, object.Name)
+			return fmt.Errorf("host %s is already in the cluster as %s: use that name", a.hosts[alias].name, object.Name)
 		case h == nil:
 		case !object.DeletionTimestamp.IsZero():
 			return fmt.Errorf("host %s is leaving the cluster. Omit it, or wait until its KThreesSSHHost is deleted", h.name)
@@ -70,25 +79,25 @@ func (r *run) conflictWith(live *liveCluster) error {
 }
 
 // addHost creates a host and its Secret, or updates that Secret.
-func (r *run) addHost(ctx context.Context, h *host, live *liveCluster) error {
+func (a hostAdder) addHost(ctx context.Context, h *host, live *liveCluster) error {
 	if existing := live.host(h.name); existing != nil {
-		return r.writeHostSecret(ctx, h, existing)
+		return a.writeHostSecret(ctx, h, existing)
 	}
-	object, err := r.blueprint.hostObject(h, nil)
+	object, err := h.objectIn(a.blueprint, nil)
 	if err != nil {
 		return err
 	}
-	hasMoved, err := r.hasMoved(ctx, h, object)
+	hasMoved, err := a.hasMoved(ctx, h, object)
 	if err != nil {
 		return err
 	}
-	if p := r.poolOf(live, object.Spec.Pool); p != nil && !hasMoved {
+	if p := a.poolOf(live, object.Spec.Pool); p != nil && !hasMoved {
 		object.Annotations = map[string]string{replicasAnnotation: strconv.Itoa(p.replicas)}
 	}
-	if err := r.writeHostSecret(ctx, h, object); err != nil {
+	if err := a.writeHostSecret(ctx, h, object); err != nil {
 		return err
 	}
-	if err := r.client.Create(ctx, object); err != nil {
+	if err := a.client.Create(ctx, object); err != nil {
 		return err
 	}
 	live.hosts.Items = append(live.hosts.Items, *object)
@@ -96,9 +105,9 @@ func (r *run) addHost(ctx context.Context, h *host, live *liveCluster) error {
 }
 
 // hasMoved reports whether a new object stands for a host that had a different address, as the Secret that it has left shows.
-func (r *run) hasMoved(ctx context.Context, h *host, object *infrav1.KThreesSSHHost) (bool, error) {
+func (a hostAdder) hasMoved(ctx context.Context, h *host, object *infrav1.KThreesSSHHost) (bool, error) {
 	secret := &corev1.Secret{}
-	if err := r.client.Get(ctx, client.ObjectKey{Namespace: object.Namespace, Name: object.Spec.SecretName}, secret); err != nil {
+	if err := a.client.Get(ctx, client.ObjectKey{Namespace: object.Namespace, Name: object.Spec.SecretName}, secret); err != nil {
 		return false, client.IgnoreNotFound(err)
 	}
 	knownHosts := secret.Data[infrav1.KnownHostsKey]
@@ -107,11 +116,11 @@ func (r *run) hasMoved(ctx context.Context, h *host, object *infrav1.KThreesSSHH
 }
 
 // writeHostSecret also updates the Secret that a deleted host has left. The host keys change with a reinstallation or a new address.
-func (r *run) writeHostSecret(ctx context.Context, h *host, object *infrav1.KThreesSSHHost) error {
-	secret, wanted := &corev1.Secret{}, r.blueprint.hostSecret(object.Spec.SecretName, h)
-	err := r.client.Get(ctx, client.ObjectKeyFromObject(wanted), secret)
+func (a hostAdder) writeHostSecret(ctx context.Context, h *host, object *infrav1.KThreesSSHHost) error {
+	secret, wanted := &corev1.Secret{}, a.blueprint.hostSecret(object.Spec.SecretName, h.trust.File())
+	err := a.client.Get(ctx, client.ObjectKeyFromObject(wanted), secret)
 	if apierrors.IsNotFound(err) {
-		return r.client.Create(ctx, wanted)
+		return a.client.Create(ctx, wanted)
 	}
 	if err != nil || secret.Name != hostSecretName(object) || secret.Data == nil {
 		return err
@@ -130,7 +139,7 @@ func (r *run) writeHostSecret(ctx context.Context, h *host, object *infrav1.KThr
 	if hasSameHostKeys && hasSameKey(before, secret) && len(before.Annotations) == len(secret.Annotations) {
 		return nil
 	}
-	return r.client.Update(ctx, secret)
+	return a.client.Update(ctx, secret)
 }
 
 // pool is the hosts of the control plane or of the workers' MachineDeployment.
@@ -147,8 +156,8 @@ type pool struct {
 }
 
 // poolOf returns nil for a pool that the command does not scale.
-func (r *run) poolOf(live *liveCluster, name string) *pool {
-	b, p := r.blueprint, &pool{}
+func (a hostAdder) poolOf(live *liveCluster, name string) *pool {
+	b, p := a.blueprint, &pool{}
 	if name == b.serverPool() {
 		p.owner, p.hasServers = live.KThrees(), true
 		p.replicas = int(ptr.Deref(live.KThrees().Spec.Replicas, 1))
@@ -174,7 +183,7 @@ func (r *run) poolOf(live *liveCluster, name string) *pool {
 			continue
 		}
 		p.earlier++
-		p.namesSpare = p.namesSpare || (r.host(object.Name) != nil && object.Status.State != infrav1.HostClaimed)
+		p.namesSpare = p.namesSpare || (a.hosts.find(object.Name) != nil && object.Status.State != infrav1.HostClaimed)
 	}
 	return p
 }
@@ -195,23 +204,23 @@ func (p *pool) wanted() int {
 	return max(p.replicas, serversFor(usable))
 }
 
-func (r *run) scaleUp(ctx context.Context, live *liveCluster) (err error) {
-	for _, name := range slices.Compact([]string{r.blueprint.serverPool(), r.blueprint.workerPool}) {
-		if p := r.poolOf(live, name); p != nil {
-			err = errors.Join(err, r.scalePool(ctx, p))
+func (a hostAdder) scaleUp(ctx context.Context, live *liveCluster) (err error) {
+	for _, name := range slices.Compact([]string{a.blueprint.serverPool(), a.blueprint.workerPool}) {
+		if p := a.poolOf(live, name); p != nil {
+			err = errors.Join(err, a.scalePool(ctx, p))
 		}
 	}
 	return err
 }
 
-func (r *run) scalePool(ctx context.Context, p *pool) error {
+func (a hostAdder) scalePool(ctx context.Context, p *pool) error {
 	if wanted := p.wanted(); wanted != p.replicas {
-		if err := mergePatch(ctx, r.client, p.owner, `{"spec":{"replicas":%d}}`, wanted); err != nil {
+		if err := mergePatch(ctx, a.client, p.owner, `{"spec":{"replicas":%d}}`, wanted); err != nil {
 			return err
 		}
 	}
 	for _, object := range p.added {
-		if err := mergePatch(ctx, r.client, object, `{"metadata":{"annotations":{%q:null}}}`, replicasAnnotation); err != nil {
+		if err := mergePatch(ctx, a.client, object, `{"metadata":{"annotations":{%q:null}}}`, replicasAnnotation); err != nil {
 			return err
 		}
 	}

@@ -84,13 +84,13 @@ type addOns struct {
 	configSelectsServers bool
 }
 
-func (r *run) readAddOns(ctx context.Context) (found addOns, err error) {
+func (in installer) readAddOns(ctx context.Context) (found addOns, err error) {
 	servers, deployments, pods, jobPods := &corev1.NodeList{}, &appsv1.DeploymentList{}, &corev1.PodList{}, &corev1.PodList{}
 	system := client.InNamespace(metav1.NamespaceSystem)
 	for list, selection := range map[client.ObjectList]client.ListOption{
 		servers: client.MatchingLabels{serverLabel: "true"}, deployments: system, pods: system, jobPods: client.HasLabels{helmJobLabel},
 	} {
-		if err := r.client.List(ctx, list, selection); err != nil {
+		if err := in.client.List(ctx, list, selection); err != nil {
 			return found, err
 		}
 	}
@@ -101,11 +101,11 @@ func (r *run) readAddOns(ctx context.Context) (found addOns, err error) {
 	found.pods = slices.DeleteFunc(found.pods, func(pod corev1.Pod) bool { return !pod.DeletionTimestamp.IsZero() })
 	config := &unstructured.Unstructured{}
 	config.SetGroupVersionKind(schema.GroupVersionKind{Group: "helm.cattle.io", Version: "v1", Kind: "HelmChartConfig"})
-	if err := r.client.Get(ctx, client.ObjectKey{Namespace: metav1.NamespaceSystem, Name: "traefik"}, config); ignoreAbsent(err) != nil {
+	if err := in.client.Get(ctx, client.ObjectKey{Namespace: metav1.NamespaceSystem, Name: "traefik"}, config); ignoreAbsent(err) != nil {
 		return found, err
 	}
 	found.configSelectsServers = strings.Contains(fmt.Sprint(config.Object["spec"]), serverLabel)
-	found.hasPolicies, err = r.hasMutatingPolicies(ctx)
+	found.hasPolicies, err = in.hasMutatingPolicies(ctx)
 	return found, err
 }
 
@@ -203,25 +203,25 @@ func (a addOns) plan() addOnPlan {
 }
 
 // placeAddOns moves the add-ons off the workers. It does not wait for their new Pods, whose images a cluster may lack.
-func (r *run) placeAddOns(ctx context.Context) error {
+func (in installer) placeAddOns(ctx context.Context) error {
 	var p addOnPlan
-	err := r.await(ctx, "Keeping K3s' add-ons on the servers", func() error {
-		found, err := r.readAddOns(ctx)
+	err := in.progress.await(ctx, in.name, "Keeping K3s' add-ons on the servers", func() error {
+		found, err := in.readAddOns(ctx)
 		if err != nil {
 			return err
 		}
 		p = found.plan()
-		return r.applyAddOnPlan(ctx, found, p)
+		return in.applyAddOnPlan(ctx, found, p)
 	})
 	if err == nil {
-		r.warnOfPodsOnWorkers(p.staying)
+		in.warnOfPodsOnWorkers(p.staying)
 	}
 	return err
 }
 
-func (r *run) applyAddOnPlan(ctx context.Context, found addOns, p addOnPlan) error {
+func (in installer) applyAddOnPlan(ctx context.Context, found addOns, p addOnPlan) error {
 	if found.hasPolicies && len(p.templates) > 0 {
-		if err := r.checkAddOnPolicy(ctx); err != nil {
+		if err := in.checkAddOnPolicy(ctx); err != nil {
 			return err
 		}
 	}
@@ -230,35 +230,35 @@ func (r *run) applyAddOnPlan(ctx context.Context, found addOns, p addOnPlan) err
 		if template := p.templates[before.Name]; template != nil {
 			d := before.DeepCopy()
 			d.Spec.Template = *template
-			if err := r.client.Patch(ctx, d, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); err != nil {
+			if err := in.client.Patch(ctx, d, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); err != nil {
 				return err
 			}
 		}
 	}
 	for _, pod := range p.finished {
-		if err := r.client.Delete(ctx, pod); client.IgnoreNotFound(err) != nil {
+		if err := in.client.Delete(ctx, pod); client.IgnoreNotFound(err) != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (r *run) warnOfPodsOnWorkers(pods []*corev1.Pod) {
+func (in installer) warnOfPodsOnWorkers(pods []*corev1.Pod) {
 	for _, pod := range pods {
-		r.progress.warn("the Pod %s can read the cluster's keys, and runs on the worker %s, which thereby controls all hosts. See %s",
+		in.progress.warn("the Pod %s can read the cluster's keys, and runs on the worker %s, which thereby controls all hosts. See %s",
 			client.ObjectKeyFromObject(pod), pod.Spec.NodeName, addOnsHelp)
 	}
 }
 
 // warnOfAddOns reports what placeAddOns would correct, or else each Pod that is still on a worker. It changes nothing.
-func (r *run) warnOfAddOns(ctx context.Context, b *blueprint) {
-	found, err := r.readAddOns(ctx)
+func (in installer) warnOfAddOns(ctx context.Context, b *blueprint) {
+	found, err := in.readAddOns(ctx)
 	switch p := found.plan(); {
 	case err != nil:
-		r.progress.warn("the placement of K3s' add-ons could not be checked: %v", err)
+		in.progress.warn("the placement of K3s' add-ons could not be checked: %v", err)
 	case len(p.templates) > 0, len(p.finished) > 0:
-		r.progress.warn("the placement of K3s' add-ons is outdated, and a worker that runs them controls all hosts. To correct that, run: %s", r.commandWithHosts(b))
+		in.progress.warn("the placement of K3s' add-ons is outdated, and a worker that runs them controls all hosts. To correct that, run: %s", b.commandWithHosts())
 	default:
-		r.warnOfPodsOnWorkers(slices.Concat(p.leaving, p.staying))
+		in.warnOfPodsOnWorkers(slices.Concat(p.leaving, p.staying))
 	}
 }

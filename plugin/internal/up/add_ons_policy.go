@@ -21,10 +21,10 @@ const (
 	volumeHelperPolicy = "k3s-self-management-volume-helper"
 )
 
-func (r *run) hasMutatingPolicies(ctx context.Context) (bool, error) {
+func (in installer) hasMutatingPolicies(ctx context.Context) (bool, error) {
 	policy := &metav1.PartialObjectMetadata{}
 	policy.SetGroupVersionKind(admissionv1.SchemeGroupVersion.WithKind("MutatingAdmissionPolicy"))
-	err := r.client.Get(ctx, client.ObjectKey{Name: addOnPolicy}, policy)
+	err := in.client.Get(ctx, client.ObjectKey{Name: addOnPolicy}, policy)
 	return !meta.IsNoMatchError(err), ignoreAbsent(err)
 }
 
@@ -72,12 +72,12 @@ func volumeHelperPolicySpec() admissionv1.MutatingAdmissionPolicySpec {
 
 // checkAddOnPolicy returns an error until the API server uses the policy, which it loads in the background. A Pod that is created earlier
 // could return to a worker.
-func (r *run) checkAddOnPolicy(ctx context.Context) error {
+func (in installer) checkAddOnPolicy(ctx context.Context) error {
 	pod := &corev1.Pod{
 		ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: addOnPolicy, Labels: map[string]string{helmJobLabel: ""}},
 		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "probe", Image: "probe"}}},
 	}
-	err := r.client.Create(ctx, pod, client.DryRunAll)
+	err := in.client.Create(ctx, pod, client.DryRunAll)
 	switch isRefused := apierrors.IsForbidden(err) || apierrors.IsInvalid(err) || apierrors.IsBadRequest(err); {
 	case isRefused:
 		return nil // The user's own policy for Pods must not block the command.

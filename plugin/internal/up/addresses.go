@@ -14,8 +14,8 @@ import (
 // route to that anchor. A host gets settings only if its bootstrap would choose a different address.
 
 // chooseAddresses sets each node's address, and the settings of the new hosts.
-func (r *run) chooseAddresses(ctx context.Context, nodes []*node) (verdicts []verdict, _ error) {
-	families := r.blueprint.familiesOn(nodes[0])
+func (nc networkChecks) chooseAddresses(ctx context.Context, nodes []*node) (verdicts []verdict, _ error) {
+	families := familiesOn(nc.blueprint, nodes[0])
 	owner, anchor, reason := findAnchor(nodes, families[0])
 	choices := make([]choice, len(nodes))
 	err := onEachNode(nodes, func(n *node) error {
@@ -45,7 +45,7 @@ func (r *run) chooseAddresses(ctx context.Context, nodes []*node) (verdicts []ve
 		if problems := n.adopt(families, anchor); problems != nil {
 			verdicts = append(verdicts, problems...)
 		} else if n.address.IsValid() {
-			r.progress.say(n.name, "K3s will use %s on %s, %s", cmp.Or(strings.Join(n.spec.NodeIPs, " and "), n.address.String()),
+			nc.progress.say(n.name, "K3s will use %s on %s, %s", cmp.Or(strings.Join(n.spec.NodeIPs, " and "), n.address.String()),
 				cmp.Or(n.network.interfaceOf(n.address), "a new interface"), choices[i].reason)
 		}
 	}
@@ -58,21 +58,9 @@ type choice struct {
 	reason  string
 }
 
-// families returns those of the Pods' ranges, the primary one first. It returns nil if the spec sets no range.
-func (b *blueprint) families() (families []family) {
-	for _, entry := range b.serverConfig().Strings("cluster-cidr") {
-		for text := range strings.SplitSeq(entry, ",") {
-			if prefix, err := netip.ParsePrefix(strings.TrimSpace(text)); err == nil {
-				families = append(families, familyOf(prefix.Addr()))
-			}
-		}
-	}
-	return slices.Compact(families)
-}
-
-// familiesOn is like families, and never empty. Without a range in the spec, K3s derives one from the address of its first server.
-func (b *blueprint) familiesOn(first *node) []family {
-	if families := b.families(); families != nil {
+// familiesOn is like [familiesOf], and never empty. Without a range in the spec, K3s derives one from the address of its first server.
+func familiesOn(b *blueprint, first *node) []family {
+	if families := familiesOf(b); families != nil {
 		return families
 	}
 	if first.network.Default4 == "" && first.network.Default6 != "" {

@@ -1,7 +1,6 @@
 package up
 
 import (
-	"net/netip"
 	"os"
 	"strings"
 	"testing"
@@ -10,7 +9,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
-	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/test/taskhost"
 	"github.com/capk3s/capk3s/test/tier"
 )
@@ -84,38 +82,6 @@ func TestUp_RefusesAHostWithoutTheClustersAddressFamilyOrADefaultRoute(t *testin
 	}
 	require.NotEmpty(t, os.Getenv("POD_CIDR"))
 	assert.Contains(t, s.up("--dry-run --servers pi1=2001:db8::11"), "K3s will use 2001:db8::11 on eth0")
-}
-
-func TestFindAnchor_FollowsOnlyAWorkersAddressThatWasNamed(t *testing.T) {
-	t.Parallel()
-	reported := netip.MustParseAddr("10.0.0.2")
-	for name, c := range map[string]struct {
-		spec infrav1.KThreesSSHHostSpec
-		want netip.Addr
-	}{
-		"its SSH address":    {infrav1.KThreesSSHHostSpec{Address: "10.0.0.2"}, reported},
-		"a recorded address": {infrav1.KThreesSSHHostSpec{Address: "192.0.2.12", NodeIPs: []string{"10.0.0.2"}}, reported},
-		"only its own word":  {infrav1.KThreesSSHHostSpec{Address: "192.0.2.12"}, netip.Addr{}},
-	} {
-		server := &node{host: &host{server: true}, isNew: true}
-		worker := &node{
-			host:    &host{spec: c.spec, report: hostops.Report{Claim: "kept"}},
-			network: hostNetwork{NodeIP: reported, Addresses: []hostops.InterfaceAddress{{Name: "eth1", Address: reported}}},
-		}
-		_, anchor, _ := findAnchor([]*node{server, worker}, ipv4)
-		assert.Equal(t, c.want, anchor, name)
-	}
-}
-
-func TestHostObject_DropsTheNodeIPOfAPreviousAddress(t *testing.T) {
-	t.Parallel()
-	b := flavorBlueprint(t, nil)
-	existing := &infrav1.KThreesSSHHost{Spec: infrav1.KThreesSSHHostSpec{Address: "10.0.0.1:22", NodeIPs: []string{"10.0.0.1"}, FlannelIface: "eth1"}}
-	for address, want := range map[string][]string{"10.0.0.1:22": {"10.0.0.1"}, "10.0.0.2:22": nil} {
-		object, err := b.hostObject(&host{name: "pi1", server: true, spec: infrav1.KThreesSSHHostSpec{Address: address}}, existing)
-		require.NoError(t, err)
-		assert.Equal(t, want, object.Spec.NodeIPs)
-	}
 }
 
 // docs/existing-host-operations.md advises this recovery for the only server.

@@ -33,24 +33,24 @@ const (
 )
 
 // connectOnRoute sends no request. Without a jump host, it keeps a proxy that the user has put into the kubeconfig.
-func (s *session) connectOnRoute(access target.Access) (*target.Management, error) {
+func (c *accessClient) connectOnRoute(access target.Access) (*target.Management, error) {
 	access.Route = func(config *rest.Config) {
 		server, err := url.Parse(config.Host)
-		hasOwnProxy := config.Proxy != nil && !s.route.isForwarded()
-		if err == nil && !hasOwnProxy && s.needsRoute(server.Host) {
-			config.Dial = s.dialAPI
+		hasOwnProxy := config.Proxy != nil && !c.route.isForwarded()
+		if err == nil && !hasOwnProxy && c.needsRoute(server.Host) {
+			config.Dial = c.dialAPI
 			config.Proxy = func(*http.Request) (*url.URL, error) { return nil, nil }
 		}
 	}
 	return access.Connect()
 }
 
-// fetchServerCA implements [systems.serverCA]. It warns if the route has failed, because callers take nil for a silent endpoint.
-func (s *session) fetchServerCA(ctx context.Context, endpoint k3s.Endpoint) []byte {
-	bundle, err := s.requestServerCA(ctx, endpoint)
+// fetchServerCA returns nil if no K3s server responds at the endpoint. It warns if the route has failed, because callers take nil for a silent endpoint.
+func (c *accessClient) fetchServerCA(ctx context.Context, endpoint k3s.Endpoint) []byte {
+	bundle, err := c.requestServerCA(ctx, endpoint)
 	if failed, isGateway := errors.AsType[*gatewayError](err); isGateway && ctx.Err() == nil {
-		s.route.warnOnce.Do(func() {
-			s.progress.warn("the endpoint %s is behind a jump host, and no server forwards connections to it: %v", endpoint, failed)
+		c.route.warnOnce.Do(func() {
+			c.progress.warn("the endpoint %s is behind a jump host, and no server forwards connections to it: %v", endpoint, failed)
 		})
 	}
 	if err != nil {
@@ -59,15 +59,15 @@ func (s *session) fetchServerCA(ctx context.Context, endpoint k3s.Endpoint) []by
 	return append([]byte{}, bundle...)
 }
 
-func (s *session) requestServerCA(ctx context.Context, endpoint k3s.Endpoint) ([]byte, error) {
-	if s.route.isForwarded() {
-		if err := s.route.logIn(ctx); err != nil {
+func (c *accessClient) requestServerCA(ctx context.Context, endpoint k3s.Endpoint) ([]byte, error) {
+	if c.route.isForwarded() {
+		if err := c.route.logIn(ctx); err != nil {
 			return nil, err
 		}
 	}
 	ctx, cancel := context.WithTimeout(ctx, serverCATimeout)
 	defer cancel()
-	if !s.needsRoute(endpoint.String()) {
+	if !c.needsRoute(endpoint.String()) {
 		return k3s.FetchCACerts(ctx, endpoint)
 	}
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, endpoint.URL()+"/cacerts", nil)
@@ -76,7 +76,7 @@ func (s *session) requestServerCA(ctx context.Context, endpoint k3s.Endpoint) ([
 	}
 	transport := &http.Transport{
 		DialContext: func(_ context.Context, network, address string) (net.Conn, error) {
-			return s.dialAPI(ctx, network, address)
+			return c.dialAPI(ctx, network, address)
 		},
 		TLSClientConfig:   &tls.Config{InsecureSkipVerify: true, MinVersion: tls.VersionTLS12}, //nolint:gosec // The caller verifies the bundle.
 		DisableKeepAlives: true,
@@ -94,21 +94,21 @@ func (s *session) requestServerCA(ctx context.Context, endpoint k3s.Endpoint) ([
 
 // kubeconfigForClusterctl returns a kubeconfig that works until the function is called. If the endpoint needs the route, that is a
 // temporary copy with a loopback address, to which clusterctl applies no proxy. Its downloads still use the environment's proxy.
-func (s *session) kubeconfigForClusterctl(ctx context.Context, endpoint k3s.Endpoint) (file string, closeRoute func(), _ error) {
-	if !s.needsRoute(endpoint.String()) {
-		return s.kubeconfigFile(), func() {}, nil
+func (c *accessClient) kubeconfigForClusterctl(ctx context.Context, endpoint k3s.Endpoint) (file string, closeRoute func(), _ error) {
+	if !c.needsRoute(endpoint.String()) {
+		return c.files.kubeconfigFile(), func() {}, nil
 	}
-	config, err := (&clientcmd.ClientConfigLoadingRules{ExplicitPath: s.kubeconfigFile()}).Load()
+	config, err := (&clientcmd.ClientConfigLoadingRules{ExplicitPath: c.files.kubeconfigFile()}).Load()
 	if err != nil {
 		return "", nil, err
 	}
 	current := config.Contexts[config.CurrentContext]
 	if current == nil || config.Clusters[current.Cluster] == nil {
-		return "", nil, errors.New(s.kubeconfigFile() + " has no current context")
+		return "", nil, errors.New(c.files.kubeconfigFile() + " has no current context")
 	}
 	cluster := config.Clusters[current.Cluster]
-	if hasOwnRoute := cluster.ProxyURL != "" || cluster.Server != endpoint.URL(); hasOwnRoute && !s.route.isForwarded() {
-		return s.kubeconfigFile(), func() {}, nil
+	if hasOwnRoute := cluster.ProxyURL != "" || cluster.Server != endpoint.URL(); hasOwnRoute && !c.route.isForwarded() {
+		return c.files.kubeconfigFile(), func() {}, nil
 	}
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -119,7 +119,7 @@ func (s *session) kubeconfigForClusterctl(ctx context.Context, endpoint k3s.Endp
 	cluster.ProxyURL = ""
 	content, err := clientcmd.Write(*config)
 	if err == nil {
-		file, err = s.temporaryFile(func(to io.Writer) error {
+		file, err = c.files.temporaryFile(func(to io.Writer) error {
 			_, err := to.Write(content)
 			return err
 		})
@@ -127,7 +127,7 @@ func (s *session) kubeconfigForClusterctl(ctx context.Context, endpoint k3s.Endp
 	if err != nil {
 		return "", nil, errors.Join(err, listener.Close())
 	}
-	go s.relayToEndpoint(ctx, listener, endpoint)
+	go c.relayToEndpoint(ctx, listener, endpoint)
 	return file, func() {
 		_ = listener.Close()
 		_ = os.Remove(file) // The end of the command deletes its directory.
@@ -135,14 +135,14 @@ func (s *session) kubeconfigForClusterctl(ctx context.Context, endpoint k3s.Endp
 }
 
 // relayToEndpoint serves a listener until it is closed. Other users of this computer can connect too, but reach only the API's TLS.
-func (s *session) relayToEndpoint(ctx context.Context, listener net.Listener, endpoint k3s.Endpoint) {
+func (c *accessClient) relayToEndpoint(ctx context.Context, listener net.Listener, endpoint k3s.Endpoint) {
 	for {
 		near, err := listener.Accept()
 		if err != nil {
 			return
 		}
 		go func() {
-			far, err := s.dialAPI(ctx, "tcp", endpoint.String())
+			far, err := c.dialAPI(ctx, "tcp", endpoint.String())
 			if err != nil {
 				_ = near.Close() // clusterctl reports the failure.
 				return
@@ -153,19 +153,28 @@ func (s *session) relayToEndpoint(ctx context.Context, listener net.Listener, en
 }
 
 // describeAccess returns nil if kubectl needs only the kubeconfig.
-func (s *session) describeAccess() *apiAccess {
+func (c *accessClient) describeAccess() *apiAccess {
 	exceptions := cmp.Or(os.Getenv("NO_PROXY"), os.Getenv("no_proxy"))
-	if gateway := s.route.preferredGateway(); gateway != nil {
+	if gateway := c.route.preferredGateway(); gateway != nil {
 		access := &apiAccess{Tunnel: gateway.sshCommand("-S", "none", "-N", "-D", socksAddress), Environment: "HTTPS_PROXY=socks5://" + socksAddress}
 		if exceptions != "" {
 			access.Environment += " NO_PROXY= no_proxy="
 		}
 		return access
 	}
-	s.route.mutex.Lock()
-	defer s.route.mutex.Unlock()
-	if s.route.bypassed == "" {
+	c.route.mutex.Lock()
+	defer c.route.mutex.Unlock()
+	if c.route.bypassed == "" {
 		return nil
 	}
-	return &apiAccess{Environment: "NO_PROXY=" + output.ShellWords(strings.TrimPrefix(exceptions+","+s.route.bypassed, ","))}
+	return &apiAccess{Environment: "NO_PROXY=" + output.ShellWords(strings.TrimPrefix(exceptions+","+c.route.bypassed, ","))}
+}
+
+// apiAccess is what kubectl needs beside the kubeconfig.
+type apiAccess struct {
+	// Tunnel is a command that must keep running, or empty.
+	Tunnel string `json:"tunnel,omitempty"`
+
+	// Environment has the assignments that precede kubectl in a shell.
+	Environment string `json:"environment"`
 }

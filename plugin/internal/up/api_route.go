@@ -17,7 +17,7 @@ import (
 // apiRoute is the way in which this computer reaches the cluster's API: forwarded by a server behind a jump host, directly, or through
 // the proxy of the environment. It is safe for concurrent use.
 type apiRoute struct {
-	// destinations is the result of [session.recordedDestinations].
+	// destinations is the result of [directory.recordedDestinations].
 	destinations     map[string]string
 	readDestinations sync.Once
 
@@ -54,11 +54,11 @@ func (a *apiRoute) setNamedServers(servers []*host) {
 }
 
 // addServersToRoute adds the servers of a backup that are behind a jump host.
-func (s *session) addServersToRoute(b *blueprint) {
-	a := &s.route
+func (c *accessClient) addServersToRoute(b *blueprint) {
+	a := &c.route
 	a.mutex.Lock()
 	defer a.mutex.Unlock()
-	if s.ssh == nil || a.isNamedDirect {
+	if c.ssh == nil || a.isNamedDirect {
 		return
 	}
 	for _, object := range b.hosts {
@@ -67,7 +67,7 @@ func (s *session) addServersToRoute(b *blueprint) {
 			continue
 		}
 		// The phase that needs the host reports the error.
-		if h, err := s.hostOf(b, object); err == nil && h.isBehindJump() {
+		if h, err := c.hostOf(b, object); err == nil && h.isBehindJump() {
 			a.gateways = append(a.gateways, h)
 		}
 	}
@@ -158,12 +158,12 @@ func (a *apiRoute) forward(ctx context.Context, address string) (conn net.Conn, 
 // dialFromHere connects to HOST:PORT in the way that this computer reaches the API of a cluster on a host: forwarded by that host if it
 // is behind a jump host, and otherwise directly or through the environment's proxy. The error for a closed port is
 // [syscall.ECONNREFUSED]. A proxy does not reveal why it cannot connect, so the error of a proxy that responds is that one too.
-func (s *session) dialFromHere(ctx context.Context, h *host, address string) (net.Conn, error) {
+func (c *accessClient) dialFromHere(ctx context.Context, h *host, address string) (net.Conn, error) {
 	switch {
 	case h.isBehindJump():
 		return h.forward(ctx, address)
-	case s.dial != nil:
-		return s.dial(ctx, "tcp", address)
+	case c.dial != nil:
+		return c.dial(ctx, "tcp", address)
 	}
 	conn, _, err := tunnel.DialDirectOrProxy(ctx, nil, tunnel.ProxyFor(address), address)
 	return conn, err
@@ -173,25 +173,25 @@ func (s *session) dialFromHere(ctx context.Context, h *host, address string) (ne
 const apiDialTimeout = 45 * time.Second
 
 // dialAPI connects to the API at HOST:PORT.
-func (s *session) dialAPI(ctx context.Context, _, address string) (net.Conn, error) {
+func (c *accessClient) dialAPI(ctx context.Context, _, address string) (net.Conn, error) {
 	ctx, cancel := context.WithTimeout(ctx, apiDialTimeout)
 	defer cancel()
-	if s.route.isForwarded() {
-		return s.route.forward(ctx, address)
+	if c.route.isForwarded() {
+		return c.route.forward(ctx, address)
 	}
-	conn, isDirect, err := tunnel.DialDirectOrProxy(ctx, s.dial, tunnel.ProxyFor(address), address)
+	conn, isDirect, err := tunnel.DialDirectOrProxy(ctx, c.dial, tunnel.ProxyFor(address), address)
 	if err == nil {
-		s.route.mutex.Lock()
-		defer s.route.mutex.Unlock()
-		s.route.bypassed = ""
+		c.route.mutex.Lock()
+		defer c.route.mutex.Unlock()
+		c.route.bypassed = ""
 		if isDirect {
-			s.route.bypassed, _, _ = net.SplitHostPort(address)
+			c.route.bypassed, _, _ = net.SplitHostPort(address)
 		}
 	}
 	return conn, err
 }
 
-// needsRoute reports whether a connection to HOST:PORT needs [session.dialAPI].
-func (s *session) needsRoute(address string) bool {
-	return s.route.isForwarded() || tunnel.ProxyFor(address) != nil
+// needsRoute reports whether a connection to HOST:PORT needs [accessClient.dialAPI].
+func (c *accessClient) needsRoute(address string) bool {
+	return c.route.isForwarded() || tunnel.ProxyFor(address) != nil
 }

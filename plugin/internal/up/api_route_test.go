@@ -63,11 +63,11 @@ func (s *routedSite) useRoute(own *session, terminal func() *os.File) {
 	own.dial = func(_ context.Context, _, address string) (net.Conn, error) { return s.dialFromLaptop(address) }
 	own.connect = func(access target.Access) (*target.Management, error) {
 		access.Kubeconfig, access.Server, access.ServerName = s.path("admin.conf"), "https://"+routedEndpoint, "127.0.0.1"
-		return own.connectOnRoute(access)
+		return own.access.connectOnRoute(access)
 	}
 	own.serverCA = func(ctx context.Context, endpoint k3s.Endpoint) []byte {
 		endpoint.Port++
-		return own.fetchServerCA(ctx, endpoint)
+		return own.access.fetchServerCA(ctx, endpoint)
 	}
 	own.clusterctl = func(_ context.Context, args ...string) error {
 		if onlyDownloads := args[0] != "init" || slices.Contains(args, "list-images"); onlyDownloads {
@@ -161,3 +161,5 @@ func TestUp_UsesTheProxyOnlyIfTheEndpointNeedsIt(t *testing.T) {
 	}
 	assert.Contains(t, s.up("--servers pi1", nil), "Next, run: kubectl ")
 }
+
+func noTerminal() *os.File { return nil }

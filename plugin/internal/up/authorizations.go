@@ -82,24 +82,24 @@ type authorizations struct {
 	saved string
 }
 
-func (s *session) authorizationsFile() string {
-	return filepath.Join(s.directory, s.name+".authorizations")
+func (d *directory) authorizationsFile() string {
+	return filepath.Join(d.path, d.name+".authorizations")
 }
 
 // loadAuthorizations reads the file, and adds the hosts of a backup. Without any entry of the cluster, as after v0.9.0, it adds those of all
 // its backups, which also have the hosts that have left.
-func (s *session) loadAuthorizations(ctx context.Context, b *blueprint) (*authorizations, error) {
-	a := &authorizations{file: s.authorizationsFile(), clusterID: b.id()}
+func (d *directory) loadAuthorizations(ctx context.Context, b *blueprint) (*authorizations, error) {
+	a := &authorizations{file: d.authorizationsFile(), clusterID: b.id()}
 	if err := a.read(); err != nil {
 		return nil, fmt.Errorf("%s cannot be read: %w. Correct the file, or move it away to rebuild it from the backups", a.file, err)
 	}
 	if len(a.own) == 0 {
-		files, _, err := s.listBackups()
+		files, _, err := d.listBackups()
 		if err != nil {
 			return nil, err
 		}
 		for _, file := range slices.Backward(files) {
-			if earlier, err := s.readBackupWith(ctx, file, io.Discard); err == nil && earlier.id() == a.clusterID {
+			if earlier, err := d.readBackupWith(ctx, file, io.Discard); err == nil && earlier.id() == a.clusterID {
 				a.addClusterKey(earlier)
 			}
 		}
@@ -194,8 +194,8 @@ func (a *authorizations) setDestination(address, destination string) {
 }
 
 // recordedDestinations maps addresses to the destinations in the file. It needs no backup, so it includes earlier clusters of the name.
-func (s *session) recordedDestinations() map[string]string {
-	a := &authorizations{file: s.authorizationsFile()}
+func (d *directory) recordedDestinations() map[string]string {
+	a := &authorizations{file: d.authorizationsFile()}
 	_ = a.read() // loadAuthorizations reports the error.
 	destinations := map[string]string{}
 	// The entries of earlier clusters come first.
@@ -252,9 +252,9 @@ func (a *authorizations) addFromBackup(b *blueprint, object *infrav1.KThreesSSHH
 }
 
 // hasMoved reports whether a host of a backup is recorded only with a different address.
-func (a *authorizations) hasMoved(h *host) bool {
-	isKnown := slices.ContainsFunc(a.own, func(entry authorization) bool { return entry.isSameHost(h.name, h.spec, h.trust.File()) })
-	return isKnown && len(a.keysOn(h.spec)) == 0
+func (a *authorizations) hasMoved(name string, spec infrav1.KThreesSSHHostSpec, knownHosts []byte) bool {
+	isKnown := slices.ContainsFunc(a.own, func(entry authorization) bool { return entry.isSameHost(name, spec, knownHosts) })
+	return isKnown && len(a.keysOn(spec)) == 0
 }
 
 // logins returns one entry for each address and user.
@@ -279,6 +279,9 @@ func (a *authorizations) keysOn(spec infrav1.KThreesSSHHostSpec) (keys []string)
 func (a *authorizations) remove(spec infrav1.KThreesSSHHostSpec, keys ...string) {
 	a.own = slices.DeleteFunc(a.own, func(entry authorization) bool { return entry.isFor(spec) && slices.Contains(keys, entry.Key) })
 }
+
+// clear removes the entries of the cluster, and keeps those of earlier clusters.
+func (a *authorizations) clear() { a.own = nil }
 
 // hasState reports whether a host has entries, and each has one of the states.
 func (a *authorizations) hasState(spec infrav1.KThreesSSHHostSpec, states ...hostState) bool {

@@ -24,6 +24,7 @@ import (
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/remote/sshauth"
+	"github.com/capk3s/capk3s/plugin/internal/command/backup"
 	"github.com/capk3s/capk3s/test/envtest"
 	"github.com/capk3s/capk3s/test/sshserver"
 	"github.com/capk3s/capk3s/test/tier"
@@ -171,7 +172,7 @@ func TestWriteEncrypted_CopiesALargeSnapshot(t *testing.T) {
 }
 
 // newSnapshotServer returns a host that sends a snapshot of that size for any command.
-func newSnapshotServer(t testing.TB, megabytes int) (*session, *host) {
+func newSnapshotServer(t testing.TB, megabytes int) (*directory, *host) {
 	userKey, hostKey := sshserver.NewKey(t), sshserver.NewKey(t)
 	server := sshserver.Start(t, userKey.PublicKey(), func(command string, _ io.Reader, stdout io.Writer) error {
 		marker, _, _ := strings.Cut(strings.TrimPrefix(command, "echo "), ";")
@@ -195,7 +196,7 @@ func newSnapshotServer(t testing.TB, megabytes int) (*session, *host) {
 
 	identity, err := age.GenerateX25519Identity() //nolint:staticcheck // Users still have such keys. The other tests use post-quantum ones.
 	require.NoError(t, err)
-	file, s, cmd := filepath.Join(t.TempDir(), "key.txt"), &session{}, &cobra.Command{}
+	file, s, cmd := filepath.Join(t.TempDir(), "key.txt"), &directory{vault: &backup.Vault{}}, &cobra.Command{}
 	require.NoError(t, os.WriteFile(file, []byte(identity.String()), 0o600))
 	s.vault.AddFlags(cmd)
 	require.NoError(t, cmd.Flags().Set("identity", file))

@@ -8,12 +8,13 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/util/cert"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -22,6 +23,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/token"
+	"github.com/capk3s/capk3s/plugin/internal/output"
+	"github.com/capk3s/capk3s/plugin/internal/up/redact"
 )
 
 // blueprint is the objects of a cluster on existing hosts. Its other fields are copies, which [blueprint.reload] refreshes.
@@ -206,22 +209,6 @@ func (b *blueprint) data(secret, key string) []byte {
 	return nil
 }
 
-func (b *blueprint) serverSpec() *bootstrapv1.KThreesConfigSpec {
-	return &b.controlPlane.Spec.KThreesConfigSpec
-}
-
-// controlPlaneFields returns the control plane's own object, for a change. Call [blueprint.reload] afterwards.
-func (b *blueprint) controlPlaneFields() map[string]any {
-	return b.find("KThreesControlPlane", b.controlPlane.Name).Object
-}
-
-func (b *blueprint) setServerConfig(field string, value any) error {
-	return errors.Join(unstructured.SetNestedField(b.controlPlaneFields(), value, "spec", "kthreesConfigSpec", "serverConfig", field), b.reload())
-}
-
-// serverPort returns the port of the API on each server's own address.
-func (b *blueprint) serverPort() string { return b.serverConfig().Effective("https-listen-port") }
-
 // serverToken returns the password of the server token, or "" if the backup has no valid one.
 func (b *blueprint) serverToken(ctx context.Context) string {
 	tokens, err := token.Stored(ctx, b.store(), client.ObjectKeyFromObject(b.cluster))
@@ -234,4 +221,57 @@ func (b *blueprint) serverToken(ctx context.Context) string {
 // firstMachine returns the machine that an unfinished backup starts with. It is empty if the backup lacks it.
 func (b *blueprint) firstMachine() *infrav1.KThreesSSHMachine {
 	return cmp.Or(named(b.sshMachines, b.record.Machine), &infrav1.KThreesSSHMachine{})
+}
+
+// hideSecrets adds the values of the cluster's Secrets to a redaction, and the passwords that its specs have inline.
+func (b *blueprint) hideSecrets(redactor *redact.Redactor) {
+	for _, secret := range b.secrets {
+		redactor.AddSecret(secret)
+	}
+	for _, spec := range []*bootstrapv1.KThreesConfigSpec{b.serverSpec(), b.workerSpec} {
+		settings, _ := yaml.Marshal(spec) // A decoded object can be encoded.
+		redactor.AddSettings(string(settings))
+	}
+}
+
+// userOf returns the account for SSH, with the API's default.
+func userOf(spec infrav1.KThreesSSHHostSpec) string { return cmp.Or(spec.User, "root") }
+
+// commandWithHosts returns the command "up" with all hosts of a backup.
+func (b *blueprint) commandWithHosts() string {
+	var servers, workers []string
+	for _, object := range b.ownHosts() {
+		argument := object.Name + "=" + userOf(object.Spec) + "@" + strings.TrimSuffix(object.Spec.Address, ":22")
+		if object.Spec.Pool == b.serverPool() {
+			servers = append(servers, argument)
+		} else {
+			workers = append(workers, argument)
+		}
+	}
+	words := []string{b.cluster.Name, "--servers", strings.Join(servers, ",")}
+	if len(workers) > 0 {
+		words = append(words, "--workers", strings.Join(workers, ","))
+	}
+	return "clusterctl k3s up " + output.ShellWords(words...)
+}
+
+func (b *blueprint) hasCA(purpose certs.Purpose, bundle []byte) bool {
+	return bytes.Equal(bytes.TrimSpace(b.data(purpose.SecretName(b.cluster.Name), corev1.TLSCertKey)), bytes.TrimSpace(bundle))
+}
+
+// hasVerifiedToken reports whether a server's bootstrap data may have the backup's token.
+func (b *blueprint) hasVerifiedToken(ctx context.Context) bool {
+	store, cluster := b.store(), client.ObjectKeyFromObject(b.cluster)
+	serverCA, err := certs.LookupPair(ctx, store, cluster, certs.ServerCA)
+	if err == nil {
+		_, err = token.Lookup(ctx, store, cluster, serverCA)
+	}
+	return err == nil
+}
+
+func (b *blueprint) isUnfinishedCreation() bool { return b.unfinished() && b.snapshot() == "" }
+
+// wasRemoved reports whether a backup is that of an unfinished creation that "down" has removed.
+func (b *blueprint) wasRemoved() bool {
+	return b.isUnfinishedCreation() && fileExists(removalRecordOf(b.file))
 }

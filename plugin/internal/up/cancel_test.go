@@ -91,7 +91,7 @@ func TestUp_CancelsTheRecoveryOfAClusterThatItDidNotCreate(t *testing.T) {
 	s.write("snapshot", s.snapshot())
 	b := s.newestBackup()
 	b.remove("Secret", "lab-ssh-key")
-	require.NoError(t, s.session().vault.Write(t.Context(), s.path("moved.age"), b.objects))
+	require.NoError(t, s.clusterFiles().vault.Write(t.Context(), s.path("moved.age"), b.objects))
 	s.removeRecords()
 	for _, file := range s.backups() {
 		require.NoError(t, os.Remove(file))

@@ -37,10 +37,10 @@ type usersCertManager struct {
 }
 
 // readUsersCertManager returns nil if the cluster has no cert-manager, or only that of clusterctl.
-func (r *run) readUsersCertManager(ctx context.Context) (*usersCertManager, error) {
+func (in installer) readUsersCertManager(ctx context.Context) (*usersCertManager, error) {
 	crd := &metav1.PartialObjectMetadata{}
 	crd.SetGroupVersionKind(crdKind)
-	err := r.client.Get(ctx, client.ObjectKey{Name: "certificates.cert-manager.io"}, crd)
+	err := in.client.Get(ctx, client.ObjectKey{Name: "certificates.cert-manager.io"}, crd)
 	if client.IgnoreNotFound(err) != nil {
 		return nil, err
 	}
@@ -50,7 +50,7 @@ func (r *run) readUsersCertManager(ctx context.Context) (*usersCertManager, erro
 	var namespaces []string
 	for _, application := range []string{certManager, "cainjector", "webhook"} {
 		list := &appsv1.DeploymentList{}
-		if err := r.client.List(ctx, list, client.MatchingLabels{applicationLabel: application}); err != nil {
+		if err := in.client.List(ctx, list, client.MatchingLabels{applicationLabel: application}); err != nil {
 			return nil, err
 		}
 		for _, d := range list.Items {
@@ -74,7 +74,7 @@ var errUsersCertManagerGone = errors.New("cert-manager is not running, so nothin
 	"This command does not reinstall it, because clusterctl does not manage it. Install it again, for example with Helm")
 
 // checkAdoption returns an error if "clusterctl upgrade" would replace the user's cert-manager.
-func (r *run) checkAdoption(ctx context.Context) error {
+func (in installer) checkAdoption(ctx context.Context) error {
 	var labeled []string
 	for _, kind := range []schema.GroupVersionKind{
 		crdKind, appsv1.SchemeGroupVersion.WithKind("Deployment"),
@@ -85,7 +85,7 @@ func (r *run) checkAdoption(ctx context.Context) error {
 	} {
 		list := &metav1.PartialObjectMetadataList{}
 		list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
-		if err := r.client.List(ctx, list, client.MatchingLabels{clusterctlv1.ClusterctlCoreLabel: certManager}); err != nil {
+		if err := in.client.List(ctx, list, client.MatchingLabels{clusterctlv1.ClusterctlCoreLabel: certManager}); err != nil {
 			return err
 		}
 		if len(list.Items) > 0 {
@@ -96,28 +96,28 @@ func (r *run) checkAdoption(ctx context.Context) error {
 		return nil
 	}
 	return fmt.Errorf("the providers were not changed, because clusterctl would replace your cert-manager, which still has clusterctl's labels. To remove them, run: %s",
-		r.client.Kubectl("label", strings.Join(labeled, ","), "--all-namespaces", "--selector="+clusterctlv1.ClusterctlCoreLabel+"="+certManager,
+		in.client.Kubectl("label", strings.Join(labeled, ","), "--all-namespaces", "--selector="+clusterctlv1.ClusterctlCoreLabel+"="+certManager,
 			clusterctlv1.ClusterctlLabel+"-", clusterctlv1.ClusterctlCoreLabel+"-"))
 }
 
 // awaitCertManager waits until "clusterctl init" would keep a cert-manager that exists.
-func (r *run) awaitCertManager(ctx context.Context) error {
+func (in installer) awaitCertManager(ctx context.Context) error {
 	var gone error
-	err := r.await(ctx, "Checking cert-manager", func() error {
-		if err := r.checkNamespaces(ctx, certManagerTestNamespace); err != nil {
+	err := in.progress.await(ctx, in.name, "Checking cert-manager", func() error {
+		if err := in.checkNamespaces(ctx, certManagerTestNamespace); err != nil {
 			return err
 		}
-		found, err := r.readInstallation(ctx)
+		found, err := in.readInstallation(ctx)
 		switch users := found.usersCertManager; {
 		case err != nil || !found.isComplete(certManager):
 			return err
 		case users == nil:
-			return r.checkRolledOut(found.active(certManager))
+			return in.checkRolledOut(found.active(certManager))
 		case len(users.deployments) == 0:
 			gone = errUsersCertManagerGone
 			return nil
 		default:
-			return r.checkRolledOut(users.deployments)
+			return in.checkRolledOut(users.deployments)
 		}
 	})
 	return errors.Join(err, gone)

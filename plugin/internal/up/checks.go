@@ -1,145 +1,64 @@
 package up
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
-	"time"
+	"sync"
 
-	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
-	"github.com/capk3s/capk3s/bootstrap/rendered"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
-	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
+	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// checkHosts reports the problems of all hosts at once.
-func (r *run) checkHosts(ctx context.Context) error {
-	b := r.blueprint
-	errs := errorsOnEach(r.hosts, func(h *host) error {
-		if listed := named(b.hosts, h.name); listed != nil && listed.Spec.Address == h.spec.Address {
-			h.spec.NodeIPs = listed.Spec.NodeIPs
-			h.spec.FlannelIface = listed.Spec.FlannelIface
-		}
-		if err := h.inspect(ctx); err != nil {
-			return err
-		}
-		return h.readAuthorized(ctx)
-	})
-	// The advice for one host's architecture names those of all hosts.
-	err := onEach(r.hosts, func(h *host) error {
-		if err := errs[slices.Index(r.hosts, h)]; err != nil {
-			return err
-		}
-		if err := r.checkHost(h); err != nil {
-			return err
-		}
-		if err := r.checkArchitecture(h); err != nil {
-			return err
-		}
-		if err := r.checkAgainstSpec(ctx, h); err != nil {
-			return err
-		}
-		if err := r.checkResources(ctx, h); err != nil {
-			return err
-		}
-		r.progress.say(h.name, "Checked %s (%s)", h.spec.Address, h.Architecture)
+// checkManifests lets clusterctl fetch every manifest that it will install. Only "init list-images" also fetches that of cert-manager,
+// with the user's configuration and overrides. With --dry-run, a failure is a warning, because the user may only need the manifest.
+func (r *run) checkManifests(ctx context.Context) error {
+	err := r.providerSource().fetchManifests(ctx)
+	if err != nil && r.dryRun && ctx.Err() == nil {
+		r.progress.warn("without --dry-run, the command would fail: %v", err)
 		return nil
-	})
-	for i, h := range r.hosts {
-		for _, earlier := range r.hosts[:i] {
-			if name := h.report.HostName; name != "" && name == earlier.report.HostName {
-				err = errors.Join(err, fmt.Errorf("host %s: it has the same host name as %s. Name each host once, and give each its own host name", h.name, earlier.name))
-			}
-		}
 	}
+	return unchanged(err)
+}
+
+func (r *run) checkSpec(context.Context) error {
+	return checkSpec(r.blueprint, len(r.workers) > 0, r.progress)
+}
+
+// checkHosts reports the problems of all hosts at once, with the way out that fits the mode.
+func (r *run) checkHosts(ctx context.Context) error {
+	err := r.hostChecks().checkHosts(ctx)
 	switch {
-	case err != nil && r.mode == resumedRecovery:
-		err = fmt.Errorf("%w\n%s", err, r.adviceForLostHost())
-	case err != nil && !r.namesHosts():
-		err = fmt.Errorf("%w\nThese hosts come from %s. If one is lost or was reinstalled, name all hosts of the cluster with --servers and --workers", err, b.file)
+	case err == nil:
+		return nil
+	case r.mode == resumedRecovery:
+		err = fmt.Errorf("%w\n%s", err, adviceForLostHost(r.name))
+	case !r.namesHosts():
+		const advice = "If one is lost or was reinstalled, name all hosts of the cluster with --servers and --workers"
+		err = fmt.Errorf("%w\nThese hosts come from %s. %s", err, r.blueprint.file, advice)
 	}
-	if err != nil {
-		return fmt.Errorf("nothing was changed, because not all hosts can be used:\n%w", err)
-	}
-	return nil
+	return fmt.Errorf("nothing was changed, because not all hosts can be used:\n%w", err)
+}
+
+// checkNetwork is for an existing cluster, which keeps its backend and its endpoint.
+func (r *run) checkNetwork(ctx context.Context) error {
+	_, err := r.networkChecks().examineNetwork(ctx)
+	return err
+}
+
+func (r *run) diagnose(ctx context.Context) diagnosis {
+	return diagnose(ctx, r.blueprint, r.hosts.servers(), r.access, r.files.newestSnapshot())
 }
 
 // adviceForLostHost names the ways out of an unfinished recovery that cannot reach one of its hosts.
-func (r *run) adviceForLostHost() string {
+func adviceForLostHost(cluster string) string {
 	return fmt.Sprintf("If a host is lost, run %s, and recover with the other hosts. If the recovery was already handed over, end it with: clusterctl k3s up %s",
-		r.cancelCommand(), r.name)
-}
-
-func (r *run) checkHost(h *host) error {
-	b := r.blueprint
-	// On a running cluster, a claim can be newer than the backup, and its host may not have the CA yet.
-	mayBeNewer := r.mode != creation && r.mode != recovery && named(b.hosts, h.name) != nil && len(h.ServerCA) == 0
-	isAttempt := b.isAttemptOn(h) || (r.newest != nil && r.newest.isAttemptOn(h))
-	hasOwnDataAside := isAttempt && h.HasPrevious
-	mayBeOwn := h.belongsTo(b) || b.releases(h) || mayBeNewer || isAttempt
-	switch {
-	case h.report.Claim == "" && h.report.Failure != "" && !hasOwnDataAside:
-		return errors.New(h.report.Failure)
-	case h.report.Claim != "" && !mayBeOwn:
-		return fmt.Errorf("it has the data of machine %s. To continue with that cluster, use its backup. To erase the host, see %s", h.owner(), freeHostProcedure)
-	}
-	_, err := b.hostObject(h, named(b.hosts, h.name))
-	return cmp.Or(r.checkMembership(h), err)
-}
-
-// checkAgainstSpec runs the checks of a host's bootstrap in advance, such as those of its ports and its disk. It skips a host that keeps
-// its claim.
-func (r *run) checkAgainstSpec(ctx context.Context, h *host) error {
-	b := r.blueprint
-	spec := b.workerSpec
-	if h.server {
-		spec = b.serverSpec()
-	}
-	isUnused := h.report.Claim == ""
-	isReplaced := r.mode == recovery && !b.keepsWorker(h)
-	if spec == nil || !r.isNew(h) {
-		return nil
-	}
-	if isReplaced {
-		if err := h.perform(ctx, hostops.CheckFit(&infrav1.KThreesSSHHost{Spec: h.spec}, time.Now())); err != nil {
-			return err
-		}
-	}
-	checks, err := rendered.HostChecks(spec, b.controlPlane.Spec.Version, h.server)
-	if err != nil {
-		return err
-	}
-	if err := h.operate(ctx, hostops.Check(checks)); err != nil {
-		return err
-	}
-	for _, warning := range h.report.Warnings {
-		r.progress.warn("host %s: %s", h.name, warning)
-	}
-	// The provider may have claimed the host and started K3s since the inspection.
-	wasJustClaimed := isUnused && h.report.Claim != ""
-	switch failure := h.report.Failure; {
-	case failure == "" || wasJustClaimed:
-	case mayPrepareHost(spec):
-		r.progress.say(h.name, "Warning: unless the spec's commands or files correct this, the bootstrap will fail: %s", failure)
-	case !isUnused && strings.Contains(failure, "nearly full"):
-		// The first host keeps its data, and has a check of its own.
-		r.progress.say(h.name, "Warning: unless erasing the host corrects this, the bootstrap will fail: %s", failure)
-	default:
-		return errors.New(failure)
-	}
-	return nil
-}
-
-// mayPrepareHost reports whether a spec has commands other than those of the flavor and of "up", or files whose content is not in the spec.
-func mayPrepareHost(spec *bootstrapv1.KThreesConfigSpec) bool {
-	hasOwnCommand := slices.ContainsFunc(spec.PreK3sCommands, func(command string) bool {
-		return command != hostops.ImportCommand && !strings.Contains(command, "/kube-vip.yaml")
-	})
-	hasFileFromSecret := slices.ContainsFunc(spec.Files, func(file bootstrapv1.File) bool { return file.ContentFrom.Secret.Name != "" })
-	return hasOwnCommand || hasFileFromSecret
+		cancelCommand(cluster), cluster)
 }
 
 // checkConflicts refuses hosts that contradict the objects of a complete cluster, before they get its SSH key.
@@ -158,7 +77,7 @@ func (r *run) checkConflicts(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := r.conflictWith(live); err != nil {
+	if err := r.hostAdder().conflictWith(live); err != nil {
 		return err
 	}
 	return unchanged(onEach(r.hosts, func(h *host) error {
@@ -168,4 +87,70 @@ func (r *run) checkConflicts(ctx context.Context) error {
 		}
 		return nil
 	}))
+}
+
+// checkSurroundings runs the checks of a new cluster that mostly wait, all at once. Only then does it record the hosts' addresses
+// and Flannel's backend, because the checks read the blueprint.
+func (r *run) checkSurroundings(ctx context.Context) error {
+	var chosen networkChoices
+	checkNetwork := func(ctx context.Context) (err error) {
+		chosen, err = r.networkChecks().examineNetwork(ctx)
+		return err
+	}
+	checks := []func(context.Context) error{checkNetwork, r.checkNoServerResponds, r.checkManifests}
+	errs := make([]error, len(checks))
+	var running sync.WaitGroup
+	for i, check := range checks {
+		running.Go(func() { errs[i] = check(ctx) })
+	}
+	running.Wait()
+	r.endpointOwner = chosen.endpointOwner
+	if current, _ := backendOf(r.blueprint); chosen.backend != "" && chosen.backend != current {
+		errs = append(errs, r.blueprint.setServerConfig("flannelBackend", chosen.backend))
+	}
+	return errors.Join(append(errs, assignHosts(r.blueprint, r.hosts, r.namesHosts()))...)
+}
+
+// checkNoServerResponds returns an error if the endpoint belongs to a running cluster.
+func (r *run) checkNoServerResponds(ctx context.Context) error {
+	if endpoint := k3s.EndpointOf(r.blueprint.cluster); r.responds(ctx, endpoint) {
+		return fmt.Errorf("nothing was changed, because a K3s server already responds at %s. Choose a different endpoint", endpoint)
+	}
+	return nil
+}
+
+// checkEndpoint returns an error with a diagnosis unless a server responds at the endpoint.
+func (r *run) checkEndpoint(ctx context.Context) error {
+	if endpoint := k3s.EndpointOf(r.blueprint.cluster); !r.responds(ctx, endpoint) {
+		return fmt.Errorf("cluster %s does not respond at %s. %s", r.name, endpoint, r.diagnose(ctx).advice)
+	}
+	return nil
+}
+
+// checkAPI returns an error at once unless the API of a complete cluster is usable. It needs no provider.
+func (r *run) checkAPI(ctx context.Context) error {
+	b := r.blueprint
+	unfinished := unfinishedError(b)
+	if b.unfinished() && !r.responds(ctx, k3s.EndpointOf(b.cluster)) {
+		return unfinished
+	}
+	if err := r.checkEndpoint(ctx); err != nil {
+		return err
+	}
+	if connected, err := r.connectUnlessPreview(ctx); !connected {
+		return err
+	}
+	if b.unfinished() {
+		if live, err := readCluster(ctx, r.client, r.name); err != nil || !live.isRecorded() || !live.comesFrom(b) {
+			return unfinished
+		}
+		return nil
+	}
+	if err := r.client.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, &corev1.Namespace{}); err != nil {
+		if found := r.diagnose(ctx); !found.fault.hasWorkingServer() {
+			return fmt.Errorf("the API of cluster %s has failed: %w. %s", r.name, err, found.advice)
+		}
+		return fmt.Errorf("the API of cluster %s has failed: %w", r.name, r.access.explainAPIError(err))
+	}
+	return nil
 }

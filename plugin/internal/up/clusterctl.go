@@ -19,7 +19,7 @@ func findClusterctl() (string, error) {
 }
 
 // runClusterctl writes clusterctl's output to the log, and shows its end only in an error.
-func (s *session) runClusterctl(ctx context.Context, args ...string) error {
+func runClusterctl(ctx context.Context, p *progress, args ...string) error {
 	binary, err := findClusterctl()
 	if err != nil {
 		return err
@@ -29,11 +29,11 @@ func (s *session) runClusterctl(ctx context.Context, args ...string) error {
 	for _, gate := range existinghosts.SelfManagedGates {
 		cmd.Env = append(cmd.Env, gate+"=true")
 	}
-	return s.runLogged(cmd)
+	return runLogged(p, cmd)
 }
 
-func (s *session) runLogged(cmd *exec.Cmd) error {
-	p, args := s.progress, cmd.Args[1:]
+func runLogged(p *progress, cmd *exec.Cmd) error {
+	args := cmd.Args[1:]
 	p.record(p.stamped("Running clusterctl " + output.ShellWords(args...)))
 	printed := &clusterctlOutput{progress: p}
 	cmd.Stdout, cmd.Stderr = printed, printed

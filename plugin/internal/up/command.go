@@ -10,8 +10,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
-	"path/filepath"
 	"strings"
 	"time"
 
@@ -22,15 +20,8 @@ import (
 	"github.com/capk3s/capk3s/plugin/internal/cli"
 )
 
-// defaultVersion is the version of the manual's examples.
-const defaultVersion = "v1.36.5+k3s1"
-
 const (
-	manual            = "https://github.com/capk3s/capk3s/blob/main/docs/self-management.md"
-	freeHostProcedure = "https://github.com/capk3s/capk3s/blob/main/docs/ssh.md#free-a-host"
-	addressProcedure  = "https://github.com/capk3s/capk3s/blob/main/docs/existing-host-operations.md#change-the-address-of-a-host"
-
-	snapshotsHaveKeys = "Its snapshots on the servers and in a bucket are as secret as its keys, because they contain its token, its CA keys and its SSH key."
+	manual = "https://github.com/capk3s/capk3s/blob/main/docs/self-management.md"
 )
 
 // options are the flags of "up".
@@ -138,14 +129,14 @@ func (s *session) completeName(_ *cobra.Command, args []string, typed string) ([
 	if len(args) > 0 {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
-	entries, err := os.ReadDir(filepath.Join(s.directory, "."))
+	clusters, err := clustersIn(s.directory)
 	if err != nil {
 		cobra.CompErrorln(err.Error())
 	}
 	names := sets.New[string]()
-	for _, entry := range entries {
-		if match := ownBackup.FindStringSubmatch(entry.Name()); match != nil && strings.HasPrefix(match[1], typed) && checkName(match[1:2]) == nil {
-			names.Insert(match[1])
+	for _, name := range clusters {
+		if strings.HasPrefix(name, typed) && checkName([]string{name}) == nil {
+			names.Insert(name)
 		}
 	}
 	return sets.List(names), cobra.ShellCompDirectiveNoFileComp
@@ -177,7 +168,7 @@ func (r *run) upWithin(ctx context.Context, manifest io.Writer) error {
 		return err
 	})
 	if r.blueprint != nil {
-		r.progress.hideSecretsOf(r.blueprint)
+		r.blueprint.hideSecrets(&r.progress.secrets)
 	}
 	switch {
 	case stopped != nil:
@@ -190,7 +181,7 @@ func (r *run) upWithin(ctx context.Context, manifest io.Writer) error {
 
 func (r *run) resumeAdvice() string {
 	advice := "To resume, run the same command in this directory"
-	if r.mode == recovery || r.mode == resumedRecovery {
+	if r.mode.recovers() {
 		advice += ". Until the recovery has finished, admission webhooks may be bypassed"
 	}
 	if r.encrypts {
@@ -198,3 +189,6 @@ func (r *run) resumeAdvice() string {
 	}
 	return advice
 }
+
+// namesHosts reports whether the command line has hosts. Otherwise they come from the backup.
+func (o *options) namesHosts() bool { return len(o.servers)+len(o.workers) > 0 }

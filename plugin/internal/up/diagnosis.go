@@ -3,21 +3,18 @@ package up
 import (
 	"cmp"
 	"context"
-	"crypto/x509"
 	"errors"
 	"fmt"
-	"net"
-	"net/url"
 	"slices"
 	"strings"
-
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/plugin/internal/output"
 )
 
 const quorumRunbook = "https://github.com/capk3s/capk3s/blob/main/docs/disaster-recovery.md#recover-from-quorum-loss"
+
+const silentEndpointGuide = "https://github.com/capk3s/capk3s/blob/main/docs/self-management.md#if-the-endpoint-is-silent"
 
 // serverState is what a login reveals about a server. Each state includes the previous one.
 type serverState int
@@ -90,75 +87,26 @@ func (s survey) diagnose() diagnosis {
 			"For the cause, run there: sudo journalctl -u k3s. %s", names(running), resetEtcd)}
 	case names(unreachable) != "":
 		return diagnosis{serversAway, fmt.Sprintf("These servers may still have the data, but cannot be checked. First check their power, and this computer's "+
-			"network or VPN. See %s#if-the-endpoint-is-silent\n%s", manual, strings.Join(s.loginErrors, "\n"))}
+			"network or VPN. See %s\n%s", silentEndpointGuide, strings.Join(s.loginErrors, "\n"))}
 	}
 	return diagnosis{lostServers, fmt.Sprintf("The servers are lost: the cluster's data is no longer on %s. To recover the cluster, run: clusterctl k3s up %s",
 		names(withoutData), output.ShellWords(s.cluster, "--snapshot", cmp.Or(s.snapshot, "SNAPSHOT")))}
 }
 
-// explainAPIError adds the remedy to the error of a request with the cluster's kubeconfig, if one is known. It returns nil for nil.
-func (s *session) explainAPIError(err error) error {
-	if advice := s.adviceForAPIError(err); advice != "" {
-		return fmt.Errorf("%w. %s", err, advice)
-	}
-	return err
-}
-
-func (s *session) adviceForAPIError(err error) string {
-	invalid, isInvalid := errors.AsType[x509.CertificateInvalidError](err)
-	switch {
-	case err == nil:
-		return ""
-	case isUnauthenticated(err):
-		return fmt.Sprintf("If %s has expired, move it away", s.kubeconfigFile())
-	case isInvalid && invalid.Reason == x509.Expired:
-		return "Check the clocks of this computer and of the servers. If they are correct, restart K3s, which renews its certificate"
-	case errors.As(err, new(x509.UnknownAuthorityError)):
-		return "Check that no other cluster, device or proxy responds at the endpoint"
-	case strings.Contains(err.Error(), "proxyconnect"):
-		return "This computer uses a proxy. Add the endpoint's host to NO_PROXY, or unset HTTPS_PROXY"
-	case isUnconnected(err):
-		return "Check that the firewalls allow this port, and that kube-vip or your load balancer serves the endpoint"
-	}
-	return ""
-}
-
-// isUnauthenticated reports whether a server has refused the kubeconfig's certificate, with a status or in the TLS handshake.
-func isUnauthenticated(err error) bool {
-	alert, isNetwork := errors.AsType[*net.OpError](err)
-	return apierrors.IsUnauthorized(err) || (isNetwork && alert.Op == "remote error" && strings.Contains(alert.Error(), "certificate"))
-}
-
-// isUnconnected reports whether a request has failed without any response.
-func isUnconnected(err error) bool {
-	failed, isNetwork := errors.AsType[*net.OpError](err)
-	request, isRequest := errors.AsType[*url.Error](err)
-	return isRejection(err) || (isNetwork && failed.Op == "dial") || (isRequest && request.Timeout())
-}
-
-// checkEndpoint returns an error with a diagnosis unless a server responds at the endpoint.
-func (r *run) checkEndpoint(ctx context.Context) error {
-	if endpoint := k3s.EndpointOf(r.blueprint.cluster); !r.responds(ctx, endpoint) {
-		return fmt.Errorf("cluster %s does not respond at %s. %s", r.name, endpoint, r.diagnose(ctx).advice)
-	}
-	return nil
-}
-
-// diagnose logs in to the servers of the command line and of the backup.
-func (r *run) diagnose(ctx context.Context) diagnosis {
-	b := r.blueprint
-	s := survey{cluster: r.name, endpoint: k3s.EndpointOf(b.cluster), servers: map[serverState][]string{}, snapshot: r.newestSnapshot()}
+// diagnose logs in to the servers of the command line and of the backup. newestSnapshot is the file to suggest for a recovery, or "".
+func diagnose(ctx context.Context, b *blueprint, servers hostSet, logins *accessClient, newestSnapshot string) diagnosis {
+	s := survey{cluster: b.cluster.Name, endpoint: k3s.EndpointOf(b.cluster), servers: map[serverState][]string{}, snapshot: newestSnapshot}
 	away := func(name string, err error) {
 		s.servers[unreachable] = append(s.servers[unreachable], name)
 		s.loginErrors = append(s.loginErrors, fmt.Sprintf("host %s: %v", name, err))
 	}
-	servers := r.namedServers()
+	servers = slices.Clone(servers)
 	for _, object := range b.hosts {
 		isNamed := slices.ContainsFunc(servers, func(h *host) bool { return h.spec.Address == object.Spec.Address })
 		if isNamed || object.Spec.Pool != b.serverPool() {
 			continue
 		}
-		h, err := r.hostOf(b, object)
+		h, err := logins.hostOf(b, object)
 		if err != nil {
 			away(object.Name, err)
 			continue
@@ -168,7 +116,7 @@ func (r *run) diagnose(ctx context.Context) diagnosis {
 	}
 	states := make([]serverState, len(servers))
 	errs := errorsOnEach(servers, func(h *host) (err error) {
-		states[slices.Index(servers, h)], err = r.stateOf(ctx, h)
+		states[slices.Index(servers, h)], err = stateOf(ctx, b, h)
 		return err
 	})
 	for i, h := range servers {
@@ -181,8 +129,7 @@ func (r *run) diagnose(ctx context.Context) diagnosis {
 	return s.diagnose()
 }
 
-func (r *run) stateOf(ctx context.Context, h *host) (serverState, error) {
-	b := r.blueprint
+func stateOf(ctx context.Context, b *blueprint, h *host) (serverState, error) {
 	if err := h.inspect(ctx); err != nil {
 		return unreachable, err
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"reflect"
 	"slices"
@@ -20,50 +21,63 @@ import (
 	"github.com/capk3s/capk3s/plugin/internal/crdschema"
 	"github.com/capk3s/capk3s/plugin/internal/manifest"
 	"github.com/capk3s/capk3s/plugin/internal/output"
+	"github.com/capk3s/capk3s/plugin/internal/target"
 )
+
+// comparison has the flags that apply only to a new cluster, and the running cluster to compare them with.
+type comparison struct {
+	name, namespace string
+	// manifest and version are flags, and may be empty.
+	manifest, version string
+	stdin             io.Reader
+	// kubeconfig is the file of client, which is nil if that is missing.
+	kubeconfig string
+	client     *target.Management
+	progress   *progress
+}
 
 // reportDifferences warns if --version or --filename differs from the live cluster, and names the commands that would apply the change.
 // It changes nothing. A failed comparison is also only a warning, because it must not prevent a backup or a repair.
-func (r *run) reportDifferences(ctx context.Context) error {
+func (c comparison) reportDifferences(ctx context.Context) error {
 	var err error
 	switch {
-	case r.version == "" && r.manifest == "":
-	case r.client == nil:
-		err = fmt.Errorf("%s is missing", r.kubeconfigFile())
-	case r.manifest != "":
-		err = r.reportManifest(ctx)
+	case c.version == "" && c.manifest == "":
+	case c.client == nil:
+		err = fmt.Errorf("%s is missing", c.kubeconfig)
+	case c.manifest != "":
+		err = c.reportManifest(ctx)
 	default:
-		err = r.reportVersion(ctx)
+		err = c.reportVersion(ctx)
 	}
 	if err != nil && ctx.Err() == nil {
-		r.progress.warn("--filename and --version apply only to a new cluster, and could not be compared with this one: %v", err)
+		c.progress.warn("--filename and --version apply only to a new cluster, and could not be compared with this one: %v", err)
 	}
 	return ctx.Err()
 }
 
-func (r *run) reportVersion(ctx context.Context) error {
-	if _, err := k3s.ParseVersion(r.version); err != nil {
+func (c comparison) reportVersion(ctx context.Context) error {
+	if _, err := k3s.ParseVersion(c.version); err != nil {
 		return err
 	}
-	live, err := readCluster(ctx, r.client, r.name)
+	live, err := readCluster(ctx, c.client, c.name)
 	if err != nil {
 		return err
 	}
 	// The workers are behind the servers after an interrupted upgrade.
 	subject, current := "the servers", live.KThrees().Spec.Version
 	for _, d := range live.deployments.Items {
-		if version := d.Spec.Template.Spec.Version; current == r.version && version != "" {
+		if version := d.Spec.Template.Spec.Version; current == c.version && version != "" {
 			subject, current = "the workers of MachineDeployment "+d.Name, version
 		}
 	}
-	if current != r.version {
-		r.progress.warn("--version %s is not applied, because the cluster exists. %s", r.version, r.versionAdvice(subject, current, r.version))
+	if current != c.version {
+		c.progress.warn("--version %s is not applied, because the cluster exists. %s", c.version, c.versionAdvice(subject, current, c.version))
 	}
 	return nil
 }
 
 // versionAdvice says how to get from one version to a different one.
-func (r *run) versionAdvice(subject, current, wanted string) string {
+func (c comparison) versionAdvice(subject, current, wanted string) string {
 	state := fmt.Sprintf("The version of %s is %s", subject, current)
 	if k3s.Compare(wanted, current) < 0 {
 		return state + ", and a downgrade is not possible"
@@ -72,17 +86,17 @@ func (r *run) versionAdvice(subject, current, wanted string) string {
 	if k3s.SkipsMinor(current, wanted) {
 		action = ". Upgrade to each minor version in between first, and then run: "
 	}
-	return state + action + r.withCluster("clusterctl", "k3s", "upgrade", r.name, "--version", wanted)
+	return state + action + c.withCluster("clusterctl", "k3s", "upgrade", c.name, "--version", wanted)
 }
 
 // withCluster returns a command line with the cluster's namespace and kubeconfig.
-func (r *run) withCluster(words ...string) string {
-	return output.ShellWords(append(words, "-n", r.blueprint.cluster.Namespace, "--kubeconfig", r.kubeconfigFile())...)
+func (c comparison) withCluster(words ...string) string {
+	return output.ShellWords(append(words, "-n", c.namespace, "--kubeconfig", c.kubeconfig)...)
 }
 
 // manifestComparison collects the differences between a manifest and the cluster. No line has a value of a Secret.
 type manifestComparison struct {
-	*run
+	comparison
 	wanted *blueprint
 
 	// differences has one line for each object. versions and removals are advice for the differences that kubectl apply must not or
@@ -96,28 +110,28 @@ type manifestComparison struct {
 	appliable bool
 }
 
-func (r *run) reportManifest(ctx context.Context) error {
-	set, err := manifest.Read([]string{r.manifest}, false, r.stdin)
+func (c comparison) reportManifest(ctx context.Context) error {
+	set, err := manifest.Read([]string{c.manifest}, false, c.stdin)
 	if err != nil {
 		return err
 	}
 	o, err := decodeSet(set)
 	if err == nil {
-		err = normalize(o, r.blueprint.cluster.Namespace)
+		err = normalize(o, c.namespace)
 	}
 	if err != nil {
 		return err
 	}
-	c := &manifestComparison{run: r}
-	if c.wanted, err = newBlueprint(o, r.name); err != nil {
+	found := &manifestComparison{comparison: c}
+	if found.wanted, err = newBlueprint(o, c.name); err != nil {
 		return fmt.Errorf("the manifest cannot be used: %w", err)
 	}
 	for i := range o {
-		if err := c.compare(ctx, &o[i]); err != nil {
+		if err := found.compare(ctx, &o[i]); err != nil {
 			return err
 		}
 	}
-	c.print()
+	found.print()
 	return nil
 }
 

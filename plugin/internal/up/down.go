@@ -73,7 +73,7 @@ The exit code is 1 unless each host was verified to be clean, and after --timeou
 
 func (t *teardown) down(ctx context.Context, confirm func() error) (*removal, error) {
 	if !t.dryRun {
-		if err := t.lockFiles(); err != nil {
+		if err := t.files.lockFiles(); err != nil {
 			return nil, err
 		}
 	}
@@ -131,7 +131,7 @@ func (t *teardown) remove(ctx context.Context, reachable, erased []*host, result
 		}
 	}
 	if result.isComplete() {
-		t.authorizations.own = nil
+		t.authorizations.clear()
 	}
 	if err := errors.Join(t.authorizations.save(), ctx.Err()); err != nil {
 		return err
@@ -179,7 +179,7 @@ func (t *teardown) printPlan(reachable, erased []*host) {
 	if len(t.managed) > 0 {
 		fmt.Fprintf(t.progress, "This also DESTROYS the token and the CAs of these Clusters, which it manages, and which its backups do not contain: %s.\n"+
 			"First move them to a different management cluster, or run for each: clusterctl k3s backup NAME -n NAMESPACE --kubeconfig %s\n",
-			strings.Join(t.managed, ", "), output.ShellWords(t.kubeconfigFile()))
+			strings.Join(t.managed, ", "), output.ShellWords(t.files.kubeconfigFile()))
 	}
 }
 
@@ -192,7 +192,7 @@ func (t *teardown) isOwn(h *host) bool {
 	}
 	isRecorded := recorded != "" && slices.Contains([]string{h.report.Claim, h.PreviousClaim}, recorded)
 	isJoining := h.report.Claim != "" && h.membership.ClusterID == b.id() && len(h.ServerCA) == 0 && len(t.managed) == 0
-	return isRecorded || isJoining || h.belongsTo(b) || b.isAttemptOn(h)
+	return isRecorded || isJoining || h.belongsTo(b) || h.hasAttemptOf(b)
 }
 
 // stop records the hosts, which the cluster can no longer name afterwards. It stops all providers, because they would claim a cleaned host
@@ -211,7 +211,7 @@ func (t *teardown) stop(ctx context.Context, reachable, erased []*host) error {
 	}
 	// A command of a different cluster may go on using its own hosts.
 	own := slices.DeleteFunc(slices.Clone(reachable), func(h *host) bool { return h.membership.ClusterID != b.id() && !slices.Contains(erased, h) })
-	if err := t.reserve(ctx, own); err != nil {
+	if err := t.reservations.reserve(ctx, own); err != nil {
 		return err
 	}
 	if err := onEach(erased, func(h *host) error {
@@ -261,13 +261,13 @@ func (t *teardown) verify(ctx context.Context, clean []*host, result *removal) {
 	if !result.isComplete() {
 		return
 	}
-	t.releaseEndpoint(b)
-	files, _, err := t.listBackups()
+	t.files.releaseEndpoint(b)
+	files, _, err := t.files.listBackups()
 	if err != nil {
 		result.keepFiles = "the directory could not be read"
 	}
 	for _, file := range files {
-		other, err := t.readBackupWith(ctx, file, io.Discard)
+		other, err := t.files.readBackupWith(ctx, file, io.Discard)
 		switch {
 		case err != nil:
 			result.keepFiles = file + " could not be read, and may belong to a different cluster"

@@ -19,7 +19,7 @@ import (
 
 // load finds the hosts in the backup, in the cluster, and in the record of authorizations, which also has those that have left.
 func (t *teardown) load(ctx context.Context) error {
-	newest, err := t.newestBackup()
+	newest, err := t.files.newestBackup()
 	file := cmp.Or(t.backupFile, newest)
 	if err != nil || file == "" {
 		return cmp.Or(err, errors.New("the cluster's backup is missing: run the command in its directory, or name it with --backup"))
@@ -31,7 +31,7 @@ func (t *teardown) load(ctx context.Context) error {
 	if b.clusterKey() == nil {
 		return fmt.Errorf("the cluster in %s was not created by clusterctl k3s up. Delete it in a management cluster; see "+manual, file)
 	}
-	if t.authorizations, err = t.loadAuthorizations(ctx, b); err != nil {
+	if t.authorizations, err = t.files.loadAuthorizations(ctx, b); err != nil {
 		return err
 	}
 	if err := t.addLiveObjects(ctx); err != nil {
@@ -44,11 +44,11 @@ func (t *teardown) load(ctx context.Context) error {
 func (t *teardown) addHosts() error {
 	b := t.blueprint
 	for _, object := range b.ownHosts() {
-		h, err := t.hostOf(b, object)
+		h, err := t.access.hostOf(b, object)
 		if err != nil {
 			return fmt.Errorf("nothing was changed, because host %s cannot be used: %w", object.Name, err)
 		}
-		if t.authorizations.hasMoved(h) {
+		if t.authorizations.hasMoved(h.name, h.spec, h.trust.File()) {
 			continue
 		}
 		t.hosts = append(t.hosts, h)
@@ -58,7 +58,7 @@ func (t *teardown) addHosts() error {
 		}
 	}
 	for _, login := range t.authorizations.logins() {
-		h, err := t.hostFor(b, login)
+		h, err := t.access.hostFor(b, login)
 		if err != nil {
 			return fmt.Errorf("nothing was changed, because host %s in %s cannot be used: %w", login.Host, t.authorizations.file, err)
 		}
@@ -74,11 +74,11 @@ func (t *teardown) addLiveObjects(ctx context.Context) error {
 	b := t.blueprint
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
-	if !b.sharesRoot(t.serverCA(ctx, k3s.EndpointOf(b.cluster))) || !fileExists(t.kubeconfigFile()) {
+	if !b.sharesRoot(t.serverCA(ctx, k3s.EndpointOf(b.cluster))) || !fileExists(t.files.kubeconfigFile()) {
 		t.progress.say(t.name, "The cluster is not reachable, so only the hosts in its files are known")
 		return nil
 	}
-	if err := t.checkKubeconfigFile(b); err != nil {
+	if err := t.files.checkKubeconfigFile(b); err != nil {
 		return err
 	}
 	m, err := t.connectToCluster(b.cluster.Namespace)

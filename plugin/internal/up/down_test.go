@@ -1,6 +1,7 @@
 package up
 
 import (
+	"crypto/x509"
 	"os"
 	"strings"
 	"testing"
@@ -164,8 +165,8 @@ func TestBelongsTo_DistinguishesClustersWhoseCAsShareARoot(t *testing.T) {
 	s := newSite(t, 1)
 	s.interrupt("-f ./lab.yaml --servers pi1", "Wrote the cluster's keys")
 	b := s.readBackup(s.backups()[0])
-	own := parseBundle(b.serverCA())
-	sibling := parseBundle(b.data("lab-etcd", corev1.TLSCertKey))[0]
+	own := parseCertificates(t, b.serverCA())
+	sibling := parseCertificates(t, b.data("lab-etcd", corev1.TLSCertKey))[0]
 	bundle, err := cert.EncodeCertificates(sibling, own[len(own)-1])
 	require.NoError(t, err)
 	h := &host{report: hostops.Report{Claim: "newer than the backup"}, Description: hostops.Description{ServerCA: bundle}}
@@ -236,4 +237,11 @@ func TestDown_StartsItsTimeoutAfterThePrompt(t *testing.T) {
 
 	output, err := s.execute((&teardown{session: session{systems: s.systems()}}).command, "--timeout 1ns", "n\n", "")
 	assert.ErrorContains(t, err, "you did not confirm", output)
+}
+
+func parseCertificates(t *testing.T, bundle []byte) []*x509.Certificate {
+	t.Helper()
+	certificates, err := cert.ParseCertsPEM(bundle)
+	require.NoError(t, err)
+	return certificates
 }

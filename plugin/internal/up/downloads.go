@@ -19,51 +19,40 @@ import (
 
 const offlineGuide = "https://github.com/capk3s/capk3s/blob/main/docs/up-offline.md"
 
-// checkManifests lets clusterctl fetch every manifest that it will install. Only "init list-images" also fetches that of cert-manager,
-// with the user's configuration and overrides. With --dry-run, a failure is a warning, because the user may only need the manifest.
-func (r *run) checkManifests(ctx context.Context) error {
-	err := r.fetchManifests(ctx)
-	if err != nil && r.dryRun && ctx.Err() == nil {
-		r.progress.warn("without --dry-run, the command would fail: %v", err)
-		return nil
-	}
-	return unchanged(err)
-}
-
 // checkTools returns an error if clusterctl is missing, or the plugin's providers exist nowhere.
-func (r *run) checkTools(ctx context.Context) error {
-	isPublished := strings.HasPrefix(r.release, "v") && strings.Count(r.release, "-") <= 1
-	if !r.usesBuild() && !isPublished {
+func (s providerSource) checkTools(ctx context.Context) error {
+	isPublished := strings.HasPrefix(s.release, "v") && strings.Count(s.release, "-") <= 1
+	if !s.usesBuild() && !isPublished {
 		return errors.New("this plugin is not from a release, so its providers are not published. In the checkout, run: make up")
 	}
-	return r.clusterctl(ctx, "version")
+	return s.clusterctl(ctx, "version")
 }
 
-func (r *run) fetchManifests(ctx context.Context) error {
-	if err := r.checkTools(ctx); err != nil {
+func (s providerSource) fetchManifests(ctx context.Context) error {
+	if err := s.checkTools(ctx); err != nil {
 		return err
 	}
-	wanted, advice := existinghosts.Build{Version: r.release}, ""
+	wanted, advice := existinghosts.Build{Version: s.release}, ""
 	arguments := []string{"init", "list-images"}
-	if r.usesBuild() {
-		tag, err := r.buildTag()
+	if s.usesBuild() {
+		tag, err := s.buildTag()
 		if err != nil {
 			return err
 		}
 		wanted = existinghosts.ParseBuild(tag)
-		arguments = append(arguments, "--config="+filepath.Join(r.build, existinghosts.BuildConfig))
+		arguments = append(arguments, "--config="+filepath.Join(s.build, existinghosts.BuildConfig))
 		advice = ". After a change of clusterctl.yaml, run make up again"
 	}
 	for _, provider := range allProviders {
 		arguments = append(arguments, installation{}.providerFlag(provider, wanted))
 	}
-	r.progress.say(r.name, "Fetching the manifests of cert-manager and the providers")
+	s.progress.say(s.name, "Fetching the manifests of cert-manager and the providers")
 	kubeconfig, stop, err := serveEmptyCluster(ctx)
 	if err != nil {
 		return err
 	}
 	defer stop()
-	err = r.clusterctl(ctx, append(arguments, "--kubeconfig="+kubeconfig)...)
+	err = s.clusterctl(ctx, append(arguments, "--kubeconfig="+kubeconfig)...)
 	mentions := func(texts ...string) bool {
 		for _, text := range texts {
 			if strings.Contains(err.Error(), text) {
@@ -82,7 +71,7 @@ func (r *run) fetchManifests(ctx context.Context) error {
 			err, offlineGuide, advice)
 	}
 	// A different version of clusterctl may need more from the cluster.
-	r.progress.warn("the providers' manifests could not be checked in advance: %v", err)
+	s.progress.warn("the providers' manifests could not be checked in advance: %v", err)
 	return nil
 }
 

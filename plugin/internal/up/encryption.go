@@ -9,7 +9,6 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/internal/localvolume"
@@ -22,11 +21,6 @@ const encryptionPrompt = `Cluster %s stores its Secrets in clear text, including
 This command can encrypt them. It pauses the control plane, and restarts K3s twice on each server, one at a time. Pods keep running, but
 some servers cannot read Secrets for a few minutes. Suspend any tool that applies the control plane from Git.
 `
-
-// recordedSpec returns the servers' spec with the cluster's recorded default for secrets encryption.
-func (b *blueprint) recordedSpec() *bootstrapv1.KThreesConfigSpec {
-	return encryption.ApplyRecord(b.controlPlane, b.serverSpec())
-}
 
 // offerEncryption encrypts the Secrets of a cluster that stores them in clear text, if the user confirms that. It follows the backup,
 // so that neither a prompt nor a refusal keeps new hosts out of that file.
@@ -49,11 +43,14 @@ func (r *run) offerEncryption(ctx context.Context) error {
 	case err != nil:
 		r.progress.warn("the Secrets cannot be encrypted, because %v", err)
 		return ctx.Err()
-	case !r.yes && !r.confirmsEncryption(ctx):
-		return ctx.Err()
+	case !r.yes:
+		fmt.Fprintf(r.progress, encryptionPrompt, r.name)
+		if isConfirmed := r.confirm(ctx) == nil; !isConfirmed {
+			return ctx.Err()
+		}
 	}
 	// The cluster can have changed during the prompt.
-	if err := errors.Join(r.reserve(ctx, r.hosts), procedure.Check(ctx)); err != nil {
+	if err := errors.Join(r.reservations.reserve(ctx, r.hosts), procedure.Check(ctx)); err != nil {
 		return fmt.Errorf("the Secrets were not encrypted, because %w", err)
 	}
 	if err := r.runEncryption(ctx, procedure); err != nil {
@@ -76,11 +73,6 @@ func (r *run) checkEncryption(ctx context.Context) (*encrypt.Procedure, error) {
 		return nil, err
 	}
 	return procedure, procedure.Check(ctx)
-}
-
-func (r *run) confirmsEncryption(ctx context.Context) bool {
-	fmt.Fprintf(r.progress, encryptionPrompt, r.name)
-	return r.confirm(ctx) == nil
 }
 
 // resumeEncryption precedes every phase that reads a Secret, because some servers may lack the key. The user has already confirmed it.
@@ -109,7 +101,7 @@ func (r *run) encryptionOf(live *liveCluster) (*encrypt.Procedure, error) {
 		if !isServer(machine) || localvolume.IsRetired(machine) {
 			continue
 		}
-		h := r.host(live.hostWith(machine.Spec.ProviderID))
+		h := r.hosts.find(live.hostWith(machine.Spec.ProviderID))
 		if h == nil {
 			return nil, fmt.Errorf("the host of Machine %s is not in --servers", machine.Name)
 		}
@@ -122,20 +114,10 @@ func (r *run) encryptionOf(live *liveCluster) (*encrypt.Procedure, error) {
 	slices.SortFunc(procedure.Servers, func(a, b encrypt.Server) int { return cmp.Compare(a.Name, b.Name) })
 	procedure.Await = func(ctx context.Context, state string, attempt func() error) error {
 		// The procedure can outlast a reservation. A server that does not respond fails the attempt too.
-		_ = r.reserve(ctx, r.namedServers())
+		_ = r.reservations.reserve(ctx, r.hosts.servers())
 		return r.await(ctx, state, attempt)
 	}
 	return procedure, nil
-}
-
-// hostWith returns the name of the host that has a claim, or "".
-func (l *liveCluster) hostWith(claim string) string {
-	for _, machine := range l.sshMachines.Items {
-		if claim != "" && machine.Spec.ProviderID == claim {
-			return machine.Spec.Host
-		}
-	}
-	return ""
 }
 
 func (r *run) runEncryption(ctx context.Context, procedure *encrypt.Procedure) error {

@@ -32,36 +32,29 @@ type endpointFacts struct {
 	hasListener bool
 }
 
-// checkNoServerResponds returns an error if the endpoint belongs to a running cluster.
-func (r *run) checkNoServerResponds(ctx context.Context) error {
-	if endpoint := k3s.EndpointOf(r.blueprint.cluster); r.responds(ctx, endpoint) {
-		return fmt.Errorf("nothing was changed, because a K3s server already responds at %s. Choose a different endpoint", endpoint)
-	}
-	return nil
-}
-
-func (r *run) examineEndpoint(ctx context.Context, nodes []*node) ([]verdict, error) {
-	b, first := r.blueprint, nodes[0]
+// examineEndpoint also returns the server whose own address is the endpoint, or "".
+func (nc networkChecks) examineEndpoint(ctx context.Context, nodes []*node) (_ []verdict, server string, _ error) {
+	b, first := nc.blueprint, nodes[0]
 	f := endpointFacts{endpoint: k3s.EndpointOf(b.cluster), spec: b.serverSpec(), config: b.serverConfig(), nodes: nodes}
 	f.route = first.toEndpoint()
 	owner := f.owner()
 	if owner != nil && owner.server {
-		r.endpointOwner = owner.name
+		server = owner.name
 	}
 	if owner != nil && !f.hasListenPort() && f.route.Destination.IsValid() {
 		p := &probe{from: first, target: netip.AddrPortFrom(f.route.Destination, uint16(f.endpoint.Port))}
 		if err := first.runProbes(ctx, []*probe{p}); err != nil {
-			return nil, fmt.Errorf("host %s: %w", first.name, err)
+			return nil, "", fmt.Errorf("host %s: %w", first.name, err)
 		}
 		f.hasListener = p.state == hostops.PortOpen
 	}
 	if owner == nil && f.route.IsOnLink() {
 		var err error
 		if f.isAnswered, err = first.shell().FindDevice(ctx, f.route.Destination); err != nil {
-			return nil, fmt.Errorf("host %s: %w", first.name, err)
+			return nil, "", fmt.Errorf("host %s: %w", first.name, err)
 		}
 	}
-	return f.judge(), nil
+	return f.judge(), server, nil
 }
 
 // address returns the endpoint's IP address. It is invalid for a name that the first server cannot resolve.

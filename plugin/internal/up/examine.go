@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"syscall"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -260,12 +259,6 @@ func (x *examiner) probe(ctx context.Context, h *host, address string) stall.Con
 		return stall.Rejected
 	}
 	return stall.Unknown
-}
-
-// isRejection includes the errors for ICMP messages, with which firewalld rejects a connection.
-func isRejection(err error) bool {
-	errno, _ := errors.AsType[syscall.Errno](err)
-	return slices.Contains([]syscall.Errno{syscall.ECONNREFUSED, syscall.EHOSTUNREACH, syscall.ENETUNREACH, syscall.EACCES}, errno)
 }
 
 // readThroughServer reads the objects that the endpoint depends on. It omits a list that cannot be read.

@@ -27,20 +27,3 @@ func TestExamine_LogsInOnlyToSomeHostsWhoseUploadHasBegun(t *testing.T) {
 	assert.Equal(t, "b", found.Hosts[0].Name)
 	assert.Equal(t, 2, found.Unexamined)
 }
-
-func TestProgress_CountsOnlyNewStates(t *testing.T) {
-	t.Parallel()
-	var printed strings.Builder
-	p := newProgress(&printed)
-	p.say("lab", "one")
-	p.say("lab", "two")
-	advanced := p.lastProgress()
-	for range 3 {
-		p.say("lab", "one")
-		p.showActivity("lab", "two")
-		p.sayFailure("lab", "Waiting", io.EOF)
-		p.sayFailure("lab", "Waiting", io.ErrClosedPipe)
-	}
-	assert.Equal(t, advanced, p.lastProgress())
-	assert.Equal(t, 2, strings.Count(printed.String(), "The last attempt failed"))
-}

@@ -2,6 +2,8 @@ package up
 
 import (
 	"context"
+	"crypto/sha256"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -11,9 +13,14 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gofrs/flock"
 	"k8s.io/client-go/tools/clientcmd"
 
 	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/plugin/internal/command/backup"
+	"github.com/capk3s/capk3s/plugin/internal/etcdsnapshot"
+	"github.com/capk3s/capk3s/plugin/internal/output"
+	"github.com/capk3s/capk3s/plugin/internal/up/redact"
 )
 
 // The files of a cluster are NAME.kubeconfig, NAME.authorizations, NAME.log, the backups NAME-TIME.age, and their snapshots
@@ -41,11 +48,45 @@ func backupBeside(snapshot string) string {
 	return ""
 }
 
-func (s *session) kubeconfigFile() string { return filepath.Join(s.directory, s.name+".kubeconfig") }
+// directory has the files of one cluster. Call [directory.close] when the command ends.
+type directory struct {
+	// path is empty for the working directory. cache is the user's directory for caches, or empty.
+	path, cache string
+	// name is the cluster's. namespace is empty unless the user has named one.
+	name, namespace string
+	vault           *backup.Vault
+	// secrets learns the secrets of each backup that is read. It may be nil.
+	secrets *redact.Redactor
+
+	locks []*flock.Flock
+	// temporary is a directory that is deleted when the command ends, or empty.
+	temporary string
+}
+
+// close releases the locks, and deletes the temporary files.
+func (d *directory) close() {
+	for _, lock := range d.locks {
+		_ = lock.Close()
+	}
+	_ = os.RemoveAll(d.temporary) // An empty path is ignored.
+}
+
+// clustersIn returns the names of the clusters that have a backup in a directory, as far as it can be read.
+func clustersIn(path string) (names []string, _ error) {
+	entries, err := os.ReadDir(filepath.Join(path, "."))
+	for _, entry := range entries {
+		if match := ownBackup.FindStringSubmatch(entry.Name()); match != nil {
+			names = append(names, match[1])
+		}
+	}
+	return names, err
+}
+
+func (d *directory) kubeconfigFile() string { return filepath.Join(d.path, d.name+".kubeconfig") }
 
 // checkKubeconfigFile returns an error if the file exists, and belongs to a different cluster.
-func (s *session) checkKubeconfigFile(b *blueprint) error {
-	file := s.kubeconfigFile()
+func (d *directory) checkKubeconfigFile(b *blueprint) error {
+	file := d.kubeconfigFile()
 	if !fileExists(file) {
 		return nil
 	}
@@ -60,15 +101,15 @@ func (s *session) checkKubeconfigFile(b *blueprint) error {
 }
 
 // listBackups returns the files that "up" has written for the cluster, and the other files that may be its backups, newest first.
-func (s *session) listBackups() (own, others []string, _ error) {
-	entries, err := os.ReadDir(filepath.Join(s.directory, "."))
+func (d *directory) listBackups() (own, others []string, _ error) {
+	entries, err := os.ReadDir(filepath.Join(d.path, "."))
 	if err != nil {
 		return nil, nil, fmt.Errorf("looking for a backup: %w", err)
 	}
 	for _, entry := range slices.Backward(entries) {
-		file := filepath.Join(s.directory, entry.Name())
+		file := filepath.Join(d.path, entry.Name())
 		switch match := ownBackup.FindStringSubmatch(entry.Name()); {
-		case match != nil && match[1] == s.name:
+		case match != nil && match[1] == d.name:
 			own = append(own, file)
 		case match == nil && strings.HasSuffix(file, backupSuffix) && !strings.HasSuffix(file, snapshotSuffix):
 			others = append(others, file)
@@ -94,8 +135,8 @@ func writtenAt(file string) time.Time {
 }
 
 // newestBackup returns the newest file that "up" has written for the cluster, or "".
-func (s *session) newestBackup() (string, error) {
-	own, _, err := s.listBackups()
+func (d *directory) newestBackup() (string, error) {
+	own, _, err := d.listBackups()
 	if len(own) == 0 {
 		return "", err
 	}
@@ -103,8 +144,8 @@ func (s *session) newestBackup() (string, error) {
 }
 
 // newestSnapshot returns the newest copy of a snapshot that has its backup, or "".
-func (s *session) newestSnapshot() string {
-	own, _, _ := s.listBackups() // The result is only for a message.
+func (d *directory) newestSnapshot() string {
+	own, _, _ := d.listBackups() // The result is only for a message.
 	for _, backup := range own {
 		if fileExists(snapshotBeside(backup)) {
 			return snapshotBeside(backup)
@@ -114,44 +155,32 @@ func (s *session) newestSnapshot() string {
 }
 
 // nextBackup returns a name that sorts after all earlier backups, even if the clock was set back.
-func (s *session) nextBackup() (string, error) {
-	newest, err := s.newestBackup()
+func (d *directory) nextBackup() (string, error) {
+	newest, err := d.newestBackup()
 	when := time.Now().UTC()
 	if earliest := writtenAt(newest).Add(time.Second); newest != "" && when.Before(earliest) {
 		when = earliest.UTC()
 	}
-	return filepath.Join(s.directory, s.name+"-"+when.Format(timeFormat)+backupSuffix), err
+	return filepath.Join(d.path, d.name+"-"+when.Format(timeFormat)+backupSuffix), err
 }
 
-// readBackup reads a backup that the command works with.
-func (s *session) readBackup(ctx context.Context, file string) (*blueprint, error) {
-	if b := s.firstBackup; b != nil && b.file == file {
-		s.firstBackup = nil
-		return b, nil
-	}
-	b, err := s.readBackupWith(ctx, file, s.progress)
-	if err == nil {
-		s.addServersToRoute(b)
-	}
-	return b, err
-}
-
-func (s *session) readBackupWith(ctx context.Context, file string, notes io.Writer) (*blueprint, error) {
-	objects, err := s.vault.Read(ctx, file, s.namespace, notes)
+// readBackupWith decrypts a backup of the cluster. notes receives prompts and warnings.
+func (d *directory) readBackupWith(ctx context.Context, file string, notes io.Writer) (*blueprint, error) {
+	objects, err := d.vault.Read(ctx, file, d.namespace, notes)
 	if err != nil {
 		return nil, err
 	}
-	return s.blueprintOf(file, objects)
+	return d.blueprintOf(file, objects)
 }
 
-func (s *session) blueprintOf(file string, o objects) (*blueprint, error) {
-	b, err := newBlueprint(o, s.name)
+func (d *directory) blueprintOf(file string, o objects) (*blueprint, error) {
+	b, err := newBlueprint(o, d.name)
 	if err != nil {
 		return nil, fmt.Errorf("%s cannot be used: %w", file, err)
 	}
 	b.file = file
-	if s.progress != nil {
-		s.progress.hideSecretsOf(b)
+	if d.secrets != nil {
+		b.hideSecrets(d.secrets)
 	}
 	return b, nil
 }
@@ -159,4 +188,65 @@ func (s *session) blueprintOf(file string, o objects) (*blueprint, error) {
 func fileExists(name string) bool {
 	_, err := os.Lstat(name)
 	return err == nil
+}
+
+func (d *directory) logFile() string { return filepath.Join(d.path, d.name+".log") }
+
+// temporaryFile returns a private file that is deleted when the command ends. etcd's database cannot be read as a stream.
+func (d *directory) temporaryFile(write func(io.Writer) error) (_ string, err error) {
+	if d.temporary == "" {
+		if d.temporary, err = os.MkdirTemp("", "clusterctl-k3s-"); err != nil {
+			return "", err
+		}
+	}
+	file, err := os.CreateTemp(d.temporary, "snapshot-")
+	if err != nil {
+		return "", err
+	}
+	err = errors.Join(write(file), file.Close())
+	if failed, found := errors.AsType[*os.PathError](err); found && filepath.Dir(failed.Path) == d.temporary {
+		err = fmt.Errorf("%w. Set TMPDIR to a directory with room for the snapshot", err)
+	}
+	return file.Name(), err
+}
+
+// writeEncrypted creates a file only if it decrypts to a complete snapshot. No part of the snapshot reaches the disk in clear text.
+func (d *directory) writeEncrypted(ctx context.Context, name string, download func(io.Writer) error) error {
+	return output.CreateFileWith(name, func(file *os.File) error {
+		encrypted, err := d.vault.Encrypt(ctx, file)
+		if err != nil {
+			return err
+		}
+		if err := download(encrypted); err != nil {
+			return err
+		}
+		if err := errors.Join(encrypted.Close(), file.Sync()); err != nil {
+			return err
+		}
+		decrypted, to := io.Pipe()
+		defer decrypted.Close()
+		go func() { to.CloseWithError(d.vault.Decrypt(ctx, file.Name(), to, io.Discard)) }()
+		if _, err := etcdsnapshot.Verify(decrypted); err != nil {
+			return fmt.Errorf("the copy of the snapshot is incomplete: %w", err)
+		}
+		return nil
+	})
+}
+
+func checksum(name string) (string, error) {
+	file, err := os.Open(name)
+	if err != nil {
+		return "", err
+	}
+	defer file.Close()
+	hash := sha256.New()
+	_, err = io.Copy(hash, file)
+	return fmt.Sprintf("%x", hash.Sum(nil)), err
+}
+
+// removedSuffix replaces the suffix of a backup in the name of the file that records that verification.
+const removedSuffix = ".removed"
+
+func removalRecordOf(backup string) string {
+	return strings.TrimSuffix(backup, backupSuffix) + removedSuffix
 }

@@ -18,7 +18,7 @@ type firewallRules struct {
 	nodes  []*node
 }
 
-func (b *blueprint) firewallRules(nodes []*node) firewallRules {
+func firewallRulesOf(b *blueprint, nodes []*node) firewallRules {
 	return firewallRules{apiPort: b.serverPort(), ranges: slices.Concat(b.ranges("cluster-cidr"), b.ranges("service-cidr")), nodes: nodes}
 }
 

@@ -11,8 +11,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
-	"github.com/capk3s/capk3s/internal/existinghosts"
 	"github.com/capk3s/capk3s/internal/existinghosts/claim"
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -20,38 +18,22 @@ import (
 	"github.com/capk3s/capk3s/plugin/internal/up/stall"
 )
 
-// firstHost returns the server whose own address is the endpoint, which no other server could serve, or else the preferred one.
-func (r *run) firstHost(preferred *host) *host {
-	for _, h := range r.hosts {
-		if h.server && existinghosts.HasAddress(named(r.blueprint.hosts, h.name), r.blueprint.cluster.Spec.ControlPlaneEndpoint.Host) {
-			return h
-		}
-	}
-	return preferred
-}
-
-// first returns the first machine of an unfinished backup, and its host. That is nil if the command line lacks it.
-func (r *run) first() (*infrav1.KThreesSSHMachine, *host) {
-	machine := r.blueprint.firstMachine()
-	return machine, r.host(machine.Spec.Host)
-}
-
 // checkResumable returns an error if continuing could initialize a cluster for a second time.
 func (r *run) checkResumable(ctx context.Context) error {
 	b := r.blueprint
 	endpoint := k3s.EndpointOf(b.cluster)
 	for _, listed := range b.hosts {
-		h := r.host(listed.Name)
+		h := r.hosts.find(listed.Name)
 		hasSameLogin := h != nil && h.spec.Address == listed.Spec.Address && userOf(h.spec) == userOf(listed.Spec)
 		if !hasSameLogin {
 			err := fmt.Errorf("%s belongs to an unfinished command with the host %s=%s@%s: add that host", b.file, listed.Name, userOf(listed.Spec), listed.Spec.Address)
 			if r.mode == resumedRecovery {
-				return fmt.Errorf("%w. %s", err, r.adviceForLostHost())
+				return fmt.Errorf("%w. %s", err, adviceForLostHost(r.name))
 			}
 			return err
 		}
 	}
-	machine, first := r.first()
+	machine, first := r.hosts.first(r.blueprint)
 	switch {
 	case first == nil:
 		return fmt.Errorf("%s has no first server: use a different backup", b.file)
@@ -60,15 +42,15 @@ func (r *run) checkResumable(ctx context.Context) error {
 	case r.responds(ctx, endpoint):
 		keep := "If the cluster is complete, back it up with: clusterctl k3s up " + r.name
 		if b.snapshot() != "" {
-			keep = "If it is a previous server, keep it with: " + r.cancelCommand() + ". " + keep
+			keep = "If it is a previous server, keep it with: " + cancelCommand(r.name) + ". " + keep
 		}
 		return fmt.Errorf("a server responds at %s, but host %s is not the first server of %s. %s. Otherwise stop that server", endpoint, first.name, b.file, keep)
 	case b.snapshot() != "":
 		if found := r.diagnose(ctx); found.fault.hasWorkingServer() {
-			return fmt.Errorf("nothing was changed, because the previous cluster works again. %s. To keep it, run: %s", found.advice, r.cancelCommand())
+			return fmt.Errorf("nothing was changed, because the previous cluster works again. %s. To keep it, run: %s", found.advice, cancelCommand(r.name))
 		}
 		return nil
-	case fileExists(r.kubeconfigFile()), slices.ContainsFunc(r.hosts, func(h *host) bool { return h.report.Claim != "" }):
+	case fileExists(r.files.kubeconfigFile()), slices.ContainsFunc(r.hosts, func(h *host) bool { return h.report.Claim != "" }):
 		return r.explainLostFirstServer(ctx, first)
 	}
 	return nil
@@ -94,25 +76,25 @@ func (r *run) startRestoredServer(ctx context.Context) error {
 	if err := r.connectWithKubeconfig(ctx); err != nil {
 		return err
 	}
-	_, h := r.first()
+	_, h := r.hosts.first(r.blueprint)
 	meanwhile := func() {
 		// The bootstrap would repeat a failed restore silently for 15 minutes. The caller's next poll reports a lost connection.
 		if hasFailed, _ := h.shell().HasRestoreFailed(ctx); hasFailed {
 			r.progress.say(h.name, "The restore failed, and the host keeps trying. Its /run/k3s-restore.log has the cause. Interrupt the command, and run it with "+
-				"a different snapshot, or return to the previous servers with: %s", r.cancelCommand())
+				"a different snapshot, or return to the previous servers with: %s", cancelCommand(r.name))
 			return
 		}
 		_ = r.bypassOnFirstServer(ctx) // The next phase repeats this until it succeeds.
 	}
 	return r.watch(ctx, stall.FirstServer, func(ctx context.Context) error {
-		return r.bootstrap(ctx, meanwhile, "The previous data is not erased. To return to it, run: "+r.cancelCommand())
+		return r.bootstrap(ctx, meanwhile, "The previous data is not erased. To return to it, run: "+cancelCommand(r.name))
 	})
 }
 
 // bootstrap calls meanwhile while it waits. wayOut ends the error of a failed bootstrap.
 func (r *run) bootstrap(ctx context.Context, meanwhile func(), wayOut string) error {
 	b := r.blueprint
-	machine, first := r.first()
+	machine, first := r.hosts.first(r.blueprint)
 	id, object := machine.Spec.ProviderID, named(b.hosts, first.name)
 	if first.report.Claim == id && first.report.Bootstrapped {
 		return nil
@@ -142,7 +124,7 @@ func (r *run) bootstrap(ctx context.Context, meanwhile func(), wayOut string) er
 
 // connectWithKubeconfig writes the kubeconfig unless it exists. It sends no request.
 func (r *run) connectWithKubeconfig(ctx context.Context) (err error) {
-	b, file := r.blueprint, r.kubeconfigFile()
+	b, file := r.blueprint, r.files.kubeconfigFile()
 	if !fileExists(file) {
 		content, err := b.kubeconfig(ctx)
 		if err == nil {
@@ -158,7 +140,7 @@ func (r *run) connectWithKubeconfig(ctx context.Context) (err error) {
 
 // connectUnlessPreview is for a check. With --dry-run, it does not write a missing kubeconfig.
 func (r *run) connectUnlessPreview(ctx context.Context) (connected bool, _ error) {
-	if r.dryRun && !fileExists(r.kubeconfigFile()) {
+	if r.dryRun && !fileExists(r.files.kubeconfigFile()) {
 		return false, nil
 	}
 	err := r.connectWithKubeconfig(ctx)
@@ -170,14 +152,14 @@ func (r *run) openCluster(ctx context.Context) error {
 	if err := r.connectWithKubeconfig(ctx); err != nil {
 		return err
 	}
-	file := r.kubeconfigFile()
+	file := r.files.kubeconfigFile()
 	err := r.watch(ctx, stall.API, func(ctx context.Context) error {
 		return r.await(ctx, "Waiting for the API at "+k3s.EndpointOf(r.blueprint.cluster).String(), func() error {
-			return r.explainAPIError(r.client.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, &corev1.Namespace{}))
+			return r.access.explainAPIError(r.client.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, &corev1.Namespace{}))
 		})
 	})
 	if err == nil && !r.dryRun {
-		r.releaseEndpoint(r.blueprint)
+		r.files.releaseEndpoint(r.blueprint)
 	}
 	if err == nil {
 		r.progress.say(r.name, "The API is reachable with %s", file)

@@ -38,10 +38,9 @@ var (
 )
 
 // checkSpec returns an error if the providers could not start on the first server of a new cluster.
-func (r *run) checkSpec(context.Context) error {
-	b := r.blueprint
-	verdicts := judgeSpec(b.serverSpec(), b.serverConfig(), b.controlPlane.Spec.Version, k3s.EndpointOf(b.cluster), len(r.workers) > 0)
-	return unchanged(r.announce(verdicts))
+func checkSpec(b *blueprint, hasWorkers bool, p *progress) error {
+	verdicts := judgeSpec(b.serverSpec(), b.serverConfig(), b.controlPlane.Spec.Version, k3s.EndpointOf(b.cluster), hasWorkers)
+	return unchanged(announce(p, verdicts))
 }
 
 func judgeSpec(spec *bootstrapv1.KThreesConfigSpec, config k3s.Config, version string, endpoint k3s.Endpoint, hasWorkers bool) (verdicts []verdict) {
@@ -96,20 +95,20 @@ func taintAgainstCoreDNS(config k3s.Config) string {
 	return ""
 }
 
-func (r *run) checkResources(ctx context.Context, h *host) error {
-	if !r.isNew(h) {
+func (hc hostChecks) checkResources(ctx context.Context, h *host) error {
+	if !hc.isNew(h) {
 		return nil
 	}
-	found, err := h.shell().DescribeResources(ctx, r.blueprint.configOf(h).DataDir())
+	found, err := h.shell().DescribeResources(ctx, hc.blueprint.configOf(h.server).DataDir())
 	if err != nil {
 		return err
 	}
 	for _, v := range judgeResources(found, h.server) {
 		// A cluster that already runs may be able to spare this server.
-		if v.isCertain && r.mode == creation {
+		if v.isCertain && hc.purpose == forCreation {
 			return errors.New(v.text)
 		}
-		r.progress.warn("host %s: %s", h.name, v.text)
+		hc.progress.warn("host %s: %s", h.name, v.text)
 	}
 	return nil
 }
@@ -132,30 +131,30 @@ func judgeResources(found hostops.Resources, isServer bool) (verdicts []verdict)
 }
 
 // checkArchitecture returns an error if K3s or the providers have no binary for a host. Call it after all hosts were inspected.
-func (r *run) checkArchitecture(h *host) error {
+func (hc hostChecks) checkArchitecture(h *host) error {
 	switch {
-	case r.isNew(h) && !slices.Contains(k3sArchitectures, h.Architecture):
+	case hc.isNew(h) && !slices.Contains(k3sArchitectures, h.Architecture):
 		return fmt.Errorf("K3s has no binary for its architecture %s. Install a 64-bit system, or use a different host", h.Architecture)
-	case r.usesBuild() && !fileExists(r.archiveFor(h)):
-		return fmt.Errorf("the build has no %s for it. Run: make up PLATFORMS=%s", existinghosts.BuildArchive(h.Architecture), r.platforms())
-	case r.usesBuild() || !h.server || !r.isNew(h) || slices.Contains(releaseArchitectures, h.Architecture):
+	case hc.source.usesBuild() && !fileExists(hc.source.archiveFor(h)):
+		return fmt.Errorf("the build has no %s for it. Run: make up PLATFORMS=%s", existinghosts.BuildArchive(h.Architecture), hc.platforms())
+	case hc.source.usesBuild() || !h.server || !hc.isNew(h) || slices.Contains(releaseArchitectures, h.Architecture):
 		return nil
 	}
 	problem := fmt.Errorf("a release has no image of the providers for its architecture %s. Install a 64-bit system, make the host a worker, or build in a "+
-		"checkout with: make up PLATFORMS=%s", h.Architecture, r.platforms())
-	if r.mode != creation {
-		r.progress.warn("host %s: %v", h.name, problem)
+		"checkout with: make up PLATFORMS=%s", h.Architecture, hc.platforms())
+	if hc.purpose != forCreation {
+		hc.progress.warn("host %s: %v", h.name, problem)
 		return nil
 	}
 	return problem
 }
 
 // platforms returns those of all hosts and of the current build, because a new build deletes the previous images.
-func (r *run) platforms() string {
+func (hc hostChecks) platforms() string {
 	platforms := map[string]bool{}
 	for _, architecture := range k3sArchitectures {
-		isUsed := slices.ContainsFunc(r.hosts, func(h *host) bool { return h.Architecture == architecture })
-		isBuilt := r.build != "" && fileExists(filepath.Join(r.build, existinghosts.BuildArchive(architecture)))
+		isUsed := slices.ContainsFunc(hc.hosts, func(h *host) bool { return h.Architecture == architecture })
+		isBuilt := hc.source.build != "" && fileExists(filepath.Join(hc.source.build, existinghosts.BuildArchive(architecture)))
 		if isUsed || isBuilt {
 			platforms["linux/"+architecture] = true
 		}

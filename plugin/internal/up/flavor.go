@@ -8,6 +8,7 @@ import (
 	"net"
 	"net/netip"
 	"os"
+	"regexp"
 	"strconv"
 	"strings"
 
@@ -18,6 +19,9 @@ import (
 	"github.com/capk3s/capk3s/plugin/internal/manifest"
 )
 
+// defaultVersion is the version of the manual's examples.
+const defaultVersion = "v1.36.5+k3s1"
+
 // These variables of the flavor apply unless a flag overrides them.
 const (
 	endpointVariable  = "CONTROL_PLANE_ENDPOINT_IP"
@@ -27,7 +31,10 @@ const (
 
 const defaultPort = 6443
 
-func (r *run) renderFlavor() (*manifest.Set, error) {
+// virtualIPSwitch matches the flavor's test of the variable VIRTUAL_IP.
+var virtualIPSwitch = regexp.MustCompile(`\[ "([^"]*)" = false \]`)
+
+func (r request) renderFlavor() (*manifest.Set, error) {
 	endpoint, err := r.flavorEndpoint()
 	if err != nil {
 		return nil, err
@@ -54,12 +61,12 @@ func (r *run) renderFlavor() (*manifest.Set, error) {
 // variable returns a value from the environment. A file that was saved on Windows leaves a carriage return in it.
 func variable(name string) string { return strings.TrimSpace(os.Getenv(name)) }
 
-func (r *run) flavorEndpoint() (k3s.Endpoint, error) {
+func (r request) flavorEndpoint() (k3s.Endpoint, error) {
 	text, source := r.endpoint, "--endpoint"
 	if text == "" && variable(endpointVariable) != "" {
 		text, source = variable(endpointVariable), "the variable "+endpointVariable
 	}
-	if text == "" && len(r.servers) == 1 {
+	if text == "" && len(r.hosts.servers()) == 1 {
 		text, _, _ = net.SplitHostPort(r.hosts[0].spec.Address)
 	}
 	endpoint, err := parseEndpoint(text)
@@ -127,7 +134,7 @@ func parseSwitch(value string) (isOn, isKnown bool) {
 
 // checkVariables warns of each variable of the flavor that differs from a new cluster. It refuses a manifest that was generated with a
 // value of VIRTUAL_IP that its command misreads.
-func (r *run) checkVariables(b *blueprint) error {
+func (r request) checkVariables(b *blueprint) error {
 	for _, command := range b.serverSpec().PreK3sCommands {
 		if match := virtualIPSwitch.FindStringSubmatch(command); match != nil {
 			if isOn, _ := parseSwitch(match[1]); !isOn && match[1] != "false" {
@@ -144,7 +151,7 @@ func (r *run) checkVariables(b *blueprint) error {
 		{"CLUSTER_NAME", r.name, "the argument overrides it"},
 		{endpointVariable, k3s.EndpointOf(b.cluster).Host, "--endpoint or --filename overrides it"},
 		{versionVariable, b.controlPlane.Spec.Version, "--version or --filename overrides it"},
-		{"CONTROL_PLANE_MACHINE_COUNT", strconv.Itoa(serversFor(len(r.servers))), byHosts},
+		{"CONTROL_PLANE_MACHINE_COUNT", strconv.Itoa(serversFor(len(r.hosts.servers()))), byHosts},
 		{"WORKER_MACHINE_COUNT", strconv.Itoa(workers), byHosts},
 	} {
 		value := variable(used.name)

@@ -3,16 +3,13 @@ package up
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io"
 	"os"
-	"slices"
 	"time"
 
 	"golang.org/x/crypto/ssh"
-	"golang.org/x/sync/errgroup"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
@@ -60,12 +57,6 @@ type host struct {
 	membership hostops.Membership
 	hostops.Description
 }
-
-// userOf returns the account for SSH, with the API's default.
-func userOf(spec infrav1.KThreesSSHHostSpec) string { return cmp.Or(spec.User, "root") }
-
-// hasAttempt reports whether the host's claim is that of a restored server whose recovery can be canceled.
-func (h *host) hasAttempt() bool { return slices.Contains(h.Attempts, h.report.Claim) }
 
 func (h *host) readAuthorized(ctx context.Context) error {
 	_, err := h.use(ctx, func(c *sshclient.Connection) (_ string, refused *refusal.Error) {
@@ -178,29 +169,6 @@ func (h *host) inspect(ctx context.Context) error {
 	return err
 }
 
-// belongsTo reports whether the host has a claim of the cluster. The backup may be older than that claim, so the CA also counts.
-func (h *host) belongsTo(b *blueprint) bool {
-	return h.report.Claim != "" && (b.machineWith(h.report.Claim) != nil || h.hasCAOf(b))
-}
-
-// hasCAOf also compares the host's assignment, because users can give several clusters the same CAs, or CAs with the same root.
-func (h *host) hasCAOf(b *blueprint) bool {
-	if h.membership.ClusterID != "" && b.id() != "" {
-		return h.membership.ClusterID == b.id() && b.sharesRoot(h.ServerCA)
-	}
-	return b.hasServerCA(h.ServerCA)
-}
-
-// isAttemptOn reports whether a recovery of the cluster has begun on a host that has no other claim.
-func (b *blueprint) isAttemptOn(h *host) bool {
-	hasOtherClaim := h.report.Claim != "" && !h.hasAttempt() && h.report.Claim != h.PreviousClaim
-	isKnown := slices.ContainsFunc(h.Attempts, func(id string) bool { return b.machineWith(id) != nil })
-	hasOwnData := h.HasPrevious && h.hasCAOf(b)
-	return !hasOtherClaim && (isKnown || hasOwnData)
-}
-
-func (h *host) owner() string { return cmp.Or(h.report.Owner, h.report.Claim) }
-
 // copyFile copies a local file to the host, unless it is there. announce is called before a transfer.
 func (h *host) copyFile(ctx context.Context, from, to string, announce func()) error {
 	if isMissing, err := h.shell().PrepareUpload(ctx, to); err != nil || !isMissing {
@@ -235,42 +203,10 @@ func (h *host) download(ctx context.Context, path string, to io.Writer) (err err
 	return h.connection.Download(path, to)
 }
 
-func checksum(name string) (string, error) {
-	file, err := os.Open(name)
-	if err != nil {
-		return "", err
-	}
-	defer file.Close()
-	hash := sha256.New()
-	_, err = io.Copy(hash, file)
-	return fmt.Sprintf("%x", hash.Sum(nil)), err
-}
-
-// maxLogins limits the hosts that are contacted at the same time.
-const maxLogins = 16
-
-// errorsOnEach calls a function for all hosts concurrently, and returns its results in their order.
-func errorsOnEach[Host *host | revocation](hosts []Host, do func(Host) error) []error {
-	errs := make([]error, len(hosts))
-	var group errgroup.Group
-	group.SetLimit(maxLogins)
-	for i, h := range hosts {
-		group.Go(func() error {
-			errs[i] = do(h)
-			return nil
-		})
-	}
-	_ = group.Wait() // No function returns an error.
-	return errs
-}
-
-// onEach is like errorsOnEach, and returns one error that names each host that has failed.
-func onEach(hosts []*host, do func(*host) error) error {
-	errs := errorsOnEach(hosts, do)
-	for i, err := range errs {
-		if err != nil {
-			errs[i] = fmt.Errorf("host %s: %w", hosts[i].name, err)
+func (h *host) erasePrevious(ctx context.Context) error {
+	for {
+		if err := h.perform(ctx, hostops.ErasePrevious()); err != nil || !h.report.Running {
+			return err
 		}
 	}
-	return errors.Join(errs...)
 }

@@ -48,17 +48,3 @@ func (n hostNetwork) endpointRoute(f family) (found hostops.Route) {
 	}
 	return found
 }
-
-type family string
-
-const (
-	ipv4 family = "IPv4"
-	ipv6 family = "IPv6"
-)
-
-func familyOf(address netip.Addr) family {
-	if address.Unmap().Is4() {
-		return ipv4
-	}
-	return ipv6
-}

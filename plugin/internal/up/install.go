@@ -10,82 +10,96 @@ import (
 
 	"github.com/capk3s/capk3s/internal/existinghosts"
 	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/plugin/internal/target"
 )
+
+// installer installs and checks the providers of a cluster whose API is reachable.
+type installer struct {
+	name      string
+	source    providerSource
+	blueprint *blueprint
+	hosts     hostSet
+	// restored is the first server of a recovery, which must have the image of the snapshot's providers. It is nil otherwise.
+	restored *host
+	client   *target.Management
+	access   *accessClient
+	progress *progress
+}
 
 // installProviders installs, repairs or upgrades cert-manager, Cluster API and the K3s providers with clusterctl, and keeps them and K3s'
 // add-ons on the servers.
-func (r *run) installProviders(ctx context.Context) error {
+func (in installer) installProviders(ctx context.Context) error {
 	var found installation
 	var servers serverPool
-	err := r.await(ctx, "Checking the providers", func() (err error) {
-		if err = r.checkNamespaces(ctx); err != nil {
+	err := in.progress.await(ctx, in.name, "Checking the providers", func() (err error) {
+		if err = in.checkNamespaces(ctx); err != nil {
 			return err
 		}
-		if servers, err = r.readServerPool(ctx); err != nil {
+		if servers, err = in.readServerPool(ctx); err != nil {
 			return err
 		}
-		found, err = r.readInstallation(ctx)
+		found, err = in.readInstallation(ctx)
 		return err
 	})
 	if err != nil {
 		return err
 	}
-	wanted, err := r.selectImage(ctx, found, servers)
+	wanted, err := in.selectImage(ctx, found, servers)
 	if err != nil {
 		return err
 	}
-	placement, err := r.startPlacement(ctx, servers)
+	placement, err := in.startPlacement(ctx, servers)
 	if err != nil {
 		return err
 	}
-	stop := r.keepPlacing(ctx, placement)
-	err = r.runInstallation(ctx, found, wanted)
+	stop := in.keepPlacing(ctx, placement)
+	err = in.runInstallation(ctx, found, wanted)
 	stop()
 	if err != nil {
 		return err
 	}
-	err = r.await(ctx, "Waiting for the providers", func() (err error) {
-		if found, err = r.place(ctx, placement); err != nil {
+	err = in.progress.await(ctx, in.name, "Waiting for the providers", func() (err error) {
+		if found, err = in.place(ctx, placement); err != nil {
 			return err
 		}
-		return r.checkRolledOut(found.active())
+		return in.checkRolledOut(found.active())
 	})
 	if err != nil {
 		return err
 	}
-	r.warnOfCertManager(found)
-	if err := r.await(ctx, "Protecting the cluster from its own deletion", func() error { return r.applyPolicy(ctx) }); err != nil {
+	in.warnOfCertManager(found)
+	if err := in.progress.await(ctx, in.name, "Protecting the cluster from its own deletion", func() error { return in.applyPolicy(ctx) }); err != nil {
 		return err
 	}
-	return r.placeAddOns(ctx)
+	return in.placeAddOns(ctx)
 }
 
 // runInstallation adds what clusterctl's inventory lacks, and then reinstalls what is damaged or outdated. Only "upgrade apply" can do
 // the latter, because "init" skips a provider that is listed, and a cert-manager whose webhook works or has no configuration.
-func (r *run) runInstallation(ctx context.Context, found installation, wanted existinghosts.Build) error {
-	kubeconfig, closeRoute, err := r.kubeconfigForClusterctl(ctx, k3s.EndpointOf(r.blueprint.cluster))
+func (in installer) runInstallation(ctx context.Context, found installation, wanted existinghosts.Build) error {
+	kubeconfig, closeRoute, err := in.access.kubeconfigForClusterctl(ctx, k3s.EndpointOf(in.blueprint.cluster))
 	if err != nil {
 		return fmt.Errorf("preparing the connection of clusterctl: %w", err)
 	}
 	defer closeRoute()
 	flags := []string{"--kubeconfig=" + kubeconfig}
-	if r.build != "" && !isRelease(cmp.Or(wanted.Version, found.newest().Version)) {
-		flags = append(flags, "--config="+filepath.Join(r.build, existinghosts.BuildConfig))
+	if in.source.build != "" && !isRelease(cmp.Or(wanted.Version, found.newest().Version)) {
+		flags = append(flags, "--config="+filepath.Join(in.source.build, existinghosts.BuildConfig))
 	}
 	if arguments := found.initArguments(wanted); arguments != nil {
-		if err := r.awaitCertManager(ctx); err != nil {
+		if err := in.awaitCertManager(ctx); err != nil {
 			return err
 		}
 		state := "Installing cert-manager, Cluster API and the K3s providers"
 		if len(found.versions) > 0 {
 			state = "Installing " + strings.Join(found.uninstalled(), ", ")
 		}
-		r.progress.say(r.name, "%s", state)
-		if err := r.clusterctl(ctx, append(arguments, flags...)...); err != nil {
+		in.progress.say(in.name, "%s", state)
+		if err := in.source.clusterctl(ctx, append(arguments, flags...)...); err != nil {
 			return err
 		}
-		err := r.await(ctx, state, func() (err error) {
-			found, err = r.readInstallation(ctx)
+		err := in.progress.await(ctx, in.name, state, func() (err error) {
+			found, err = in.readInstallation(ctx)
 			return err
 		})
 		if err != nil {
@@ -97,19 +111,19 @@ func (r *run) runInstallation(ctx context.Context, found installation, wanted ex
 		return nil
 	}
 	if found.usersCertManager != nil {
-		if err := r.checkAdoption(ctx); err != nil {
+		if err := in.checkAdoption(ctx); err != nil {
 			return err
 		}
 	}
-	if err := r.awaitCertManager(ctx); err != nil {
+	if err := in.awaitCertManager(ctx); err != nil {
 		return err
 	}
 	if slices.ContainsFunc(k3sProviders, func(provider string) bool { return found.isOutdated(provider, wanted) }) {
-		r.progress.say(r.name, "Upgrading the K3s providers to this build")
+		in.progress.say(in.name, "Upgrading the K3s providers to this build")
 	} else {
-		r.progress.say(r.name, "Reinstalling %s", strings.Join(found.damaged(), ", "))
+		in.progress.say(in.name, "Reinstalling %s", strings.Join(found.damaged(), ", "))
 	}
-	return r.clusterctl(ctx, append(arguments, flags...)...)
+	return in.source.clusterctl(ctx, append(arguments, flags...)...)
 }
 
 // providerFlag returns clusterctl's flag for a provider. wanted is the version of the K3s providers. Cluster API keeps its version.
@@ -185,36 +199,36 @@ func (i installation) upgradeArguments(wanted existinghosts.Build) []string {
 }
 
 // warnOfCertManager reports a cert-manager that installProviders has left unusable.
-func (r *run) warnOfCertManager(found installation) {
+func (in installer) warnOfCertManager(found installation) {
 	switch users := found.usersCertManager; {
 	case users != nil && len(users.deployments) == 0:
-		r.progress.warn("%v", errUsersCertManagerGone)
+		in.progress.warn("%v", errUsersCertManagerGone)
 	case found.missing() == certManager:
-		r.progress.warn("cert-manager is incomplete, and clusterctl has not reinstalled it, possibly because its version is newer than clusterctl's. " +
+		in.progress.warn("cert-manager is incomplete, and clusterctl has not reinstalled it, possibly because its version is newer than clusterctl's. " +
 			"Apply the manifest of that version again")
 	}
 }
 
 // warnOfProviders names the command for each problem that installProviders would correct. It changes nothing.
-func (r *run) warnOfProviders(ctx context.Context, b *blueprint) {
-	found, err := r.readInstallation(ctx)
+func (in installer) warnOfProviders(ctx context.Context, b *blueprint) {
+	found, err := in.readInstallation(ctx)
 	if err != nil {
-		r.progress.warn("the providers could not be checked: %v", err)
+		in.progress.warn("the providers could not be checked: %v", err)
 		return
 	}
 	switch d := unavailable(found.active()); {
 	case found.missing() != "":
-		r.progress.warn("%s is not installed completely. To install it, run: %s", describeComponent(found.missing()), r.commandWithHosts(b))
+		in.progress.warn("%s is not installed completely. To install it, run: %s", describeComponent(found.missing()), b.commandWithHosts())
 	case d != nil && isScaledToZero(d) && componentOf(d) != certManager:
-		r.progress.warn("the Deployment %s has no ready Pod, because it is scaled to zero. To reinstall it, run: %s", d.Name, r.commandWithHosts(b))
+		in.progress.warn("the Deployment %s has no ready Pod, because it is scaled to zero. To reinstall it, run: %s", d.Name, b.commandWithHosts())
 	case d != nil:
-		r.progress.warn("the Deployment %s has no ready Pod. To find the cause, run: %s", d.Name, r.describeCommand(d))
+		in.progress.warn("the Deployment %s has no ready Pod. To find the cause, run: %s", d.Name, in.describeCommand(d))
 	}
 	if found.usersCertManager != nil {
-		r.warnOfCertManager(found)
+		in.warnOfCertManager(found)
 	}
-	r.warnOfPlacement(ctx, b, found)
-	r.warnOfAddOns(ctx, b)
+	in.warnOfPlacement(ctx, b, found)
+	in.warnOfAddOns(ctx, b)
 }
 
 func describeComponent(component string) string {

@@ -65,10 +65,10 @@ type installation struct {
 	usersCertManager *usersCertManager
 }
 
-func (r *run) readInstallation(ctx context.Context) (found installation, err error) {
+func (in installer) readInstallation(ctx context.Context) (found installation, err error) {
 	inventory := &unstructured.UnstructuredList{}
 	inventory.SetGroupVersionKind(clusterctlv1.GroupVersion.WithKind("ProviderList"))
-	if err := r.client.List(ctx, inventory); ignoreAbsent(err) != nil {
+	if err := in.client.List(ctx, inventory); ignoreAbsent(err) != nil {
 		return found, err
 	}
 	found.versions = map[string]string{}
@@ -76,17 +76,17 @@ func (r *run) readInstallation(ctx context.Context) (found installation, err err
 		found.versions[provider.GetName()], _, _ = unstructured.NestedString(provider.Object, "version")
 	}
 	webhooks := &admissionv1.ValidatingWebhookConfigurationList{}
-	if err := r.client.List(ctx, webhooks, client.HasLabels{clusterctlv1.ClusterctlLabel}); err != nil {
+	if err := in.client.List(ctx, webhooks, client.HasLabels{clusterctlv1.ClusterctlLabel}); err != nil {
 		return found, err
 	}
 	for i := range webhooks.Items {
 		found.withWebhooks = append(found.withWebhooks, componentOf(&webhooks.Items[i]))
 	}
-	if found.usersCertManager, err = r.readUsersCertManager(ctx); err != nil {
+	if found.usersCertManager, err = in.readUsersCertManager(ctx); err != nil {
 		return found, err
 	}
 	deployments := &appsv1.DeploymentList{}
-	err = r.client.List(ctx, deployments, client.HasLabels{clusterctlv1.ClusterctlLabel})
+	err = in.client.List(ctx, deployments, client.HasLabels{clusterctlv1.ClusterctlLabel})
 	found.deployments = slices.DeleteFunc(deployments.Items, func(d appsv1.Deployment) bool {
 		component := componentOf(&d)
 		return component == "" || (component == certManager && found.usersCertManager != nil)
@@ -95,16 +95,16 @@ func (r *run) readInstallation(ctx context.Context) (found installation, err err
 }
 
 // checkNamespaces returns an error while a namespace that clusterctl needs is being deleted. Its objects look intact until then.
-func (r *run) checkNamespaces(ctx context.Context, more ...string) error {
+func (in installer) checkNamespaces(ctx context.Context, more ...string) error {
 	namespaces := &corev1.NamespaceList{}
-	if err := r.client.List(ctx, namespaces); err != nil {
+	if err := in.client.List(ctx, namespaces); err != nil {
 		return err
 	}
 	for i := range namespaces.Items {
 		namespace := &namespaces.Items[i]
 		isNeeded := componentOf(namespace) != "" || slices.Contains(more, namespace.Name)
 		if isNeeded && !namespace.DeletionTimestamp.IsZero() {
-			return fmt.Errorf("namespace %s is still being deleted. To find the cause, run: %s", namespace.Name, r.client.Kubectl("describe", "namespace", namespace.Name))
+			return fmt.Errorf("namespace %s is still being deleted. To find the cause, run: %s", namespace.Name, in.client.Kubectl("describe", "namespace", namespace.Name))
 		}
 	}
 	return nil
@@ -200,18 +200,18 @@ func unavailable(deployments []appsv1.Deployment) *appsv1.Deployment {
 }
 
 // checkRolledOut returns an error until each Deployment has a ready Pod, and none with previous settings.
-func (r *run) checkRolledOut(deployments []appsv1.Deployment) error {
+func (in installer) checkRolledOut(deployments []appsv1.Deployment) error {
 	if d := unavailable(deployments); d != nil {
-		return fmt.Errorf("the Deployment %s has no ready Pod. To find the cause, run: %s", d.Name, r.describeCommand(d))
+		return fmt.Errorf("the Deployment %s has no ready Pod. To find the cause, run: %s", d.Name, in.describeCommand(d))
 	}
 	for n := range deployments {
 		if d := &deployments[n]; d.Status.ObservedGeneration < d.Generation || d.Status.UpdatedReplicas < d.Status.Replicas {
-			return fmt.Errorf("the Deployment %s has not replaced its Pod. To find the cause, run: %s", d.Name, r.describeCommand(d))
+			return fmt.Errorf("the Deployment %s has not replaced its Pod. To find the cause, run: %s", d.Name, in.describeCommand(d))
 		}
 	}
 	return nil
 }
 
-func (r *run) describeCommand(d *appsv1.Deployment) string {
-	return r.client.Kubectl("describe", "deployments,pods", "--namespace", d.Namespace)
+func (in installer) describeCommand(d *appsv1.Deployment) string {
+	return in.client.Kubectl("describe", "deployments,pods", "--namespace", d.Namespace)
 }

@@ -28,11 +28,7 @@ type kubeVIP struct {
 	paths []string
 }
 
-var (
-	// virtualIPSwitch matches the flavor's test of the variable VIRTUAL_IP.
-	virtualIPSwitch = regexp.MustCompile(`\[ "([^"]*)" = false \]`)
-	kubeVIPPath     = regexp.MustCompile(`/\S*/kube-vip\.yaml`)
-)
+var kubeVIPPath = regexp.MustCompile(`/\S*/kube-vip\.yaml`)
 
 // findKubeVIP returns nil if the spec runs no kube-vip. isKnown is false if it does so in a way that this command cannot evaluate.
 func findKubeVIP(spec *bootstrapv1.KThreesConfigSpec) (_ *kubeVIP, isKnown bool) {

@@ -3,19 +3,11 @@ package up
 import (
 	"bytes"
 	"errors"
-	"fmt"
 	"io"
 	"os"
-	"path/filepath"
 	"slices"
-	"strings"
 	"sync"
-	"time"
 
-	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
-
-	"github.com/capk3s/capk3s/plugin/internal/cli"
 	"github.com/capk3s/capk3s/plugin/internal/output"
 )
 
@@ -45,46 +37,6 @@ type commandLog struct {
 }
 
 var errRedirected = errors.New("the command's output is redirected to it")
-
-func (s *session) logFile() string { return filepath.Join(s.directory, s.name+".log") }
-
-// startLog begins the log of the command, unless it is a preview.
-func (r *run) startLog(cmd *cobra.Command, out io.Writer) {
-	if r.dryRun {
-		return
-	}
-	words := []string{r.name}
-	cmd.Flags().Visit(func(flag *pflag.Flag) { words = append(words, "--"+flag.Name+"="+flag.Value.String()) })
-	r.progress.log = &commandLog{name: r.logFile(), streams: []io.Writer{out, cmd.ErrOrStderr()}}
-	r.progress.record(fmt.Sprintf("%s%s clusterctl k3s up %s (plugin %s)\n", logHeader, r.progress.now().UTC().Format(time.RFC3339), output.ShellWords(words...), r.release))
-}
-
-// printOutcome prints the result, and copies it to the log.
-func (r *run) printOutcome(c cli.Env) error {
-	if done, isResult := r.outcome.(*result); isResult {
-		done.SnapshotProblem = r.progress.secrets.Text(done.SnapshotProblem) // It quotes a server.
-	}
-	var printed strings.Builder
-	c.Out = io.MultiWriter(c.Out, &printed)
-	err := c.Print(r.outcome)
-	r.progress.record(printed.String())
-	return err
-}
-
-// endLog writes the command's error, which may be nil. A command that fails before it has opened the log only appends to an existing file.
-func (r *run) endLog(err error) {
-	log := r.progress.log
-	if log == nil {
-		return
-	}
-	// Without the lock, a different command may be writing the log.
-	if hasLock := len(r.locks) > 0; hasLock && (err == nil || fileExists(log.name)) {
-		log.open()
-	}
-	if problem := log.close(err); problem != nil && !errors.Is(problem, errRedirected) {
-		r.progress.warn("the log %s is incomplete: %v", log.name, problem)
-	}
-}
 
 func (l *commandLog) write(text string) {
 	if l == nil {

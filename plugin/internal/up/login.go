@@ -36,41 +36,41 @@ type userLogin struct {
 }
 
 // startSSH prepares the logins of ssh. They do not prompt once the command is interrupted.
-func (s *session) startSSH(ctx context.Context) {
-	if s.terminal == nil {
+func (c *accessClient) startSSH(ctx context.Context) {
+	if c.terminal == nil {
 		return
 	}
-	client, err := openssh.New(s.home, func() *os.File {
+	client, err := openssh.New(c.home, func() *os.File {
 		if ctx.Err() != nil {
 			return nil
 		}
-		return s.terminal()
+		return c.terminal()
 	})
 	if err != nil && !errors.Is(err, openssh.ErrUnavailable) {
-		s.progress.warn("the command logs in without ssh: %v", err)
+		c.progress.warn("the command logs in without ssh: %v", err)
 	}
-	s.ssh = client
+	c.ssh = client
 }
 
-func (s *session) resolver() hosts.Resolver {
-	s.route.readDestinations.Do(func() { s.route.destinations = s.recordedDestinations() })
-	return hosts.Resolver{Home: s.home, Warnings: s.progress, UsesSSH: s.ssh != nil, Destinations: s.route.destinations}
+func (c *accessClient) resolver() hosts.Resolver {
+	c.route.readDestinations.Do(func() { c.route.destinations = c.files.recordedDestinations() })
+	return hosts.Resolver{Home: c.home, Warnings: c.progress, UsesSSH: c.ssh != nil, Destinations: c.route.destinations}
 }
 
 // configTimeout limits "ssh -G", which runs the commands of "Match exec".
 const configTimeout = 30 * time.Second
 
 // knownLogin returns the settings of ssh for a host from a file. They have no host if ssh cannot be used.
-func (s *session) knownLogin(h *host, hostPort string) openssh.Login {
-	withoutSSH := openssh.Login{ConfiguredKeys: hosts.Resolver{Home: s.home}.DefaultKeyFiles()}
-	if s.ssh == nil {
+func (c *accessClient) knownLogin(h *host, hostPort string) openssh.Login {
+	withoutSSH := openssh.Login{ConfiguredKeys: hosts.Resolver{Home: c.home}.DefaultKeyFiles()}
+	if c.ssh == nil {
 		return withoutSSH
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), configTimeout)
 	defer cancel()
-	settings, err := s.resolver().LoginFor(ctx, s.ssh.ConfigFile(), h.name, userOf(h.spec), hostPort)
+	settings, err := c.resolver().LoginFor(ctx, c.ssh.ConfigFile(), h.name, userOf(h.spec), hostPort)
 	if err != nil {
-		s.progress.say(h.name, "Warning: the SSH configuration is ignored: %v", err)
+		c.progress.say(h.name, "Warning: the SSH configuration is ignored: %v", err)
 		return withoutSSH
 	}
 	if h.trust.HasAuthority() {
@@ -81,21 +81,21 @@ func (s *session) knownLogin(h *host, hostPort string) openssh.Login {
 }
 
 // addUserLogin gives a host either the login of ssh, or the user's keys.
-func (s *session) addUserLogin(h *host, settings openssh.Login) {
-	hasNamedKey := s.keys.named != nil
-	if s.ssh == nil || settings.Host == "" || (hasNamedKey && !settings.UsesJump) {
-		h.signers = s.keys.forHost(settings.ConfiguredKeys)
+func (c *accessClient) addUserLogin(h *host, settings openssh.Login) {
+	hasNamedKey := c.keys.named != nil
+	if c.ssh == nil || settings.Host == "" || (hasNamedKey && !settings.UsesJump) {
+		h.signers = c.keys.forHost(settings.ConfiguredKeys)
 		return
 	}
-	s.useSSH(h, settings)
+	c.useSSH(h, settings)
 }
 
-func (s *session) useSSH(h *host, settings openssh.Login) {
+func (c *accessClient) useSSH(h *host, settings openssh.Login) {
 	// A key from a pipe cannot be read again.
-	if info, err := os.Stat(s.keyFile); err == nil && info.Mode().IsRegular() {
-		settings.KeyFile = s.keyFile
+	if info, err := os.Stat(c.keyFile); err == nil && info.Mode().IsRegular() {
+		settings.KeyFile = c.keyFile
 	}
-	h.userLogin = &userLogin{client: s.ssh, settings: settings, route: &s.route}
+	h.userLogin = &userLogin{client: c.ssh, settings: settings, route: &c.route}
 }
 
 // isBehindJump reports whether ssh reaches the host with ProxyJump or ProxyCommand.

@@ -26,7 +26,7 @@ import (
 	"github.com/capk3s/capk3s/test/sshserver"
 )
 
-func noTerminal() *os.File { return nil }
+func withoutTerminal() *os.File { return nil }
 
 // laptop has the real ssh, and one host that runs no commands. Its alias pi1 has a name that only ssh can use, as with mDNS, and its
 // address is 192.0.2.11.
@@ -86,22 +86,24 @@ func (l *laptop) dial(_ context.Context, _, address string) (net.Conn, error) {
 	return nil, syscall.ECONNREFUSED
 }
 
-// resolve returns a command whose only server is settled.
-func (l *laptop) resolve(argument string) (*run, error) {
-	r := &run{options: options{servers: []string{argument}}}
-	r.name, r.progress = "lab", newProgress(io.Discard)
-	r.systems = systems{directory: l.home, home: l.home, terminal: noTerminal, dial: l.dial}
-	r.startSSH(l.t.Context())
-	l.t.Cleanup(r.end)
-	return r, r.resolveHosts(l.t.Context())
+// resolve returns the client of a command, and its only server, which is settled.
+func (l *laptop) resolve(argument string) (*accessClient, *host, error) {
+	c := &accessClient{home: l.home, terminal: withoutTerminal, dial: l.dial, files: &directory{name: "lab", path: l.home}, progress: newProgress(io.Discard)}
+	c.startSSH(l.t.Context())
+	l.t.Cleanup(c.close)
+	given, err := c.resolve(l.t.Context(), []string{argument}, nil, "")
+	if err != nil {
+		return nil, nil, err
+	}
+	l.t.Cleanup(given.hosts[0].disconnect)
+	return c, given.hosts[0], c.settle(l.t.Context(), given, nil, false)
 }
 
 func TestResolveHosts_ReadsTheAddressOfANameThatOnlySSHResolves(t *testing.T) {
 	t.Parallel()
 	l := newLaptop(t, "User admin", nil)
-	r, err := l.resolve("pi1")
+	_, h, err := l.resolve("pi1")
 	require.NoError(t, err)
-	h := r.hosts[0]
 	assert.Equal(t, infrav1.KThreesSSHHostSpec{Address: "192.0.2.11:22", User: "admin"}, h.spec)
 	assert.Equal(t, "192.0.2.11 "+l.hostKey.Line, string(h.trust.File()))
 
@@ -115,7 +117,7 @@ func TestResolveHosts_RefusesAnUnknownKeyWithTheCommandThatRecordsIt(t *testing.
 	t.Parallel()
 	l := newLaptop(t, "StrictHostKeyChecking no\nUserKnownHostsFile /dev/null", nil)
 	l.write("known_hosts", "")
-	_, err := l.resolve("admin@pi1")
+	_, _, err := l.resolve("admin@pi1")
 	require.ErrorContains(t, err, "ssh -S none -o StrictHostKeyChecking=ask -o UserKnownHostsFile="+l.home+"/.ssh/known_hosts admin@pi1")
 	assert.Zero(t, l.server.Logins.Load())
 }
@@ -127,10 +129,10 @@ func TestResolveHosts_PinsTheKeyOfACertificateThatLacksTheAddress(t *testing.T) 
 		host.HostKeys = append(host.HostKeys, l.hostKey.Certify(t, authority, ssh.HostCert, "pi1.example"))
 	})
 	l.write("known_hosts", "@cert-authority *.example "+authority.Line)
-	r, err := l.resolve("pi1")
+	_, h, err := l.resolve("pi1")
 	require.NoError(t, err)
-	assert.Equal(t, "192.0.2.11 "+l.hostKey.Line, string(r.hosts[0].trust.File()))
-	connection, err := r.hosts[0].login(t.Context(), "the key", l.userKey)
+	assert.Equal(t, "192.0.2.11 "+l.hostKey.Line, string(h.trust.File()))
+	connection, err := h.login(t.Context(), "the key", l.userKey)
 	require.NoError(t, err)
 	connection.Close()
 }
@@ -140,13 +142,13 @@ const throughJump = "Host pi1\nProxyJump jump\nHost *\nUser admin\nIdentityFile 
 func TestDialFromHere_IsForwardedBehindAJumpHost(t *testing.T) {
 	t.Parallel()
 	l := newLaptop(t, throughJump, nil)
-	r, err := l.resolve("pi1")
+	c, h, err := l.resolve("pi1")
 	require.NoError(t, err)
-	r.dial = func(context.Context, string, string) (net.Conn, error) { return nil, syscall.EHOSTUNREACH }
-	require.True(t, r.hosts[0].isBehindJump())
-	_, err = r.dialFromHere(t.Context(), r.hosts[0], "192.0.2.11:6443")
+	c.dial = func(context.Context, string, string) (net.Conn, error) { return nil, syscall.EHOSTUNREACH }
+	require.True(t, h.isBehindJump())
+	_, err = c.dialFromHere(t.Context(), h, "192.0.2.11:6443")
 	require.ErrorIs(t, err, syscall.ECONNREFUSED)
-	conn, err := r.dialFromHere(t.Context(), r.hosts[0], "192.0.2.11:22")
+	conn, err := c.dialFromHere(t.Context(), h, "192.0.2.11:22")
 	require.NoError(t, err)
 	require.NoError(t, conn.Close())
 }
@@ -159,7 +161,7 @@ func TestResolveHosts_RefusesAServerBehindAJumpHostThatDoesNotForward(t *testing
 		Forward: func(string) (net.Conn, error) { return net.Dial("tcp", l.server.Address) },
 	}.Start(t)
 	l.write("config", strings.Replace(throughJump, "ProxyJump jump", "ProxyJump "+jump.Address, 1))
-	_, err := l.resolve("pi1")
+	_, _, err := l.resolve("pi1")
 	require.ErrorIs(t, err, openssh.ErrProhibited)
 	assert.ErrorContains(t, err, "nothing was changed")
 	assert.ErrorContains(t, err, "set AllowTcpForwarding to local")
@@ -188,10 +190,9 @@ func TestChooseUser_FallsBackToRoot(t *testing.T) {
 					return host.handle(command, stdin, stdout)
 				}
 			})
-			r, err := l.resolve("pi1")
+			_, h, err := l.resolve("pi1")
 			require.NoError(t, err)
 			isSettled.Store(true)
-			h := r.hosts[0]
 			h.disconnect()
 			err = h.chooseUser(t.Context(), []string{"me", ""})
 			if tc.err != "" {
@@ -207,14 +208,14 @@ func TestChooseUser_FallsBackToRoot(t *testing.T) {
 func TestUsersFor_PrefersTheNamedUserAndThenTheBackups(t *testing.T) {
 	t.Parallel()
 	recorded := &infrav1.KThreesSSHHost{Spec: infrav1.KThreesSSHHostSpec{Address: "192.0.2.11:22"}}
-	r := &run{session: session{ssh: &openssh.Client{}, firstBackup: &blueprint{hosts: []*infrav1.KThreesSSHHost{recorded}}}}
+	c, b := &accessClient{ssh: &openssh.Client{}}, &blueprint{hosts: []*infrav1.KThreesSSHHost{recorded}}
 	byDefault := hosts.Resolved{HasDefaultUser: true, Login: openssh.Login{User: "me"}}
 	at := func(address, user string) *host {
 		return &host{name: "pi", spec: infrav1.KThreesSSHHostSpec{Address: address, User: user}}
 	}
-	assert.Equal(t, []string{"admin"}, r.usersFor(at("192.0.2.11:22", "admin"), hosts.Resolved{}))
-	assert.Equal(t, []string{""}, r.usersFor(at("192.0.2.11:22", ""), byDefault))
-	assert.Equal(t, []string{"me", ""}, r.usersFor(at("192.0.2.12:22", ""), byDefault))
+	assert.Equal(t, []string{"admin"}, c.usersFor(at("192.0.2.11:22", "admin"), hosts.Resolved{}, b))
+	assert.Equal(t, []string{""}, c.usersFor(at("192.0.2.11:22", ""), byDefault, b))
+	assert.Equal(t, []string{"me", ""}, c.usersFor(at("192.0.2.12:22", ""), byDefault, b))
 }
 
 // printingLogin is a [hostops.Login] on which every script prints the same text.

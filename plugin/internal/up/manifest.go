@@ -8,24 +8,34 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net"
 	"slices"
 	"strings"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/cluster-api/cmd/clusterctl/client/yamlprocessor"
-	"sigs.k8s.io/yaml"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/internal/input"
 	"github.com/capk3s/capk3s/internal/spec/encryption"
 	"github.com/capk3s/capk3s/plugin/internal/command/validate"
-	"github.com/capk3s/capk3s/plugin/internal/crdschema"
 	"github.com/capk3s/capk3s/plugin/internal/manifest"
 	"github.com/capk3s/capk3s/plugin/internal/target"
 )
+
+// snapshotsHaveKeys is a sentence in the warnings about a cluster without secrets encryption.
+const snapshotsHaveKeys = "Its snapshots on the servers and in a bucket are as secret as its keys, because they contain its token, its CA keys and its SSH key."
+
+// request has the arguments that describe a new cluster.
+type request struct {
+	// namespace, manifest, endpoint and version are flags, and may be empty.
+	name, namespace, manifest, endpoint, version string
+	hosts                                        hostSet
+	// hasBuild is true if the plugin comes from "make up".
+	hasBuild bool
+	stdin    io.Reader
+	progress *progress
+}
 
 // render substitutes a template's variables as clusterctl does. Those that are not given come from the environment.
 func render(template []byte, given map[string]string) (*manifest.Set, error) {
@@ -61,7 +71,7 @@ func decodeSet(set *manifest.Set) (o objects, _ error) {
 }
 
 // readManifest returns the valid objects of a new cluster, from the user's manifest or from the flavor.
-func (r *run) readManifest(ctx context.Context) (*blueprint, error) {
+func (r request) readManifest(ctx context.Context) (*blueprint, error) {
 	var set *manifest.Set
 	var err error
 	if r.manifest != "" {
@@ -87,7 +97,7 @@ func (r *run) readManifest(ctx context.Context) (*blueprint, error) {
 		return nil, fmt.Errorf("the manifest cannot be used: %w", err)
 	}
 	for _, listed := range b.hosts {
-		if r.host(listed.Name) == nil {
+		if r.hosts.find(listed.Name) == nil {
 			return nil, fmt.Errorf("the manifest has the KThreesSSHHost %s: add it to --servers or --workers", listed.Name)
 		}
 	}
@@ -99,14 +109,14 @@ func (r *run) readManifest(ctx context.Context) (*blueprint, error) {
 	case b.cluster.Spec.Paused != nil && *b.cluster.Spec.Paused:
 		return nil, errors.New("the manifest's Cluster is paused: remove spec.paused")
 	}
-	if err := errors.Join(r.addImportCommand(b), r.encryptSecrets(b), r.assignHosts(b)); err != nil {
+	if err := errors.Join(r.addImportCommand(b), r.encryptSecrets(b), assignHosts(b, r.hosts, true)); err != nil {
 		return nil, err
 	}
 	return b, r.checkVariables(b)
 }
 
 // encryptSecrets turns secrets encryption on, unless the manifest decides. The cluster stores its own keys, so each snapshot has them.
-func (r *run) encryptSecrets(b *blueprint) error {
+func (r request) encryptSecrets(b *blueprint) error {
 	if b.serverSpec().ServerConfig.SecretsEncryption == nil {
 		if err := b.setServerConfig("secretsEncryption", true); err != nil {
 			return err
@@ -155,7 +165,7 @@ func encodeStringData(object *unstructured.Unstructured) error {
 }
 
 // addImportCommand makes each bootstrap import the image from "make up".
-func (r *run) addImportCommand(b *blueprint) error {
+func (r request) addImportCommand(b *blueprint) error {
 	paths := map[string][]string{
 		"KThreesControlPlane":   {"spec", "kthreesConfigSpec", "preK3sCommands"},
 		"KThreesConfigTemplate": {"spec", "template", "spec", "preK3sCommands"},
@@ -163,7 +173,7 @@ func (r *run) addImportCommand(b *blueprint) error {
 	for i := range b.objects {
 		object := &b.objects[i]
 		path := paths[object.GetKind()]
-		if path == nil || r.build == "" {
+		if path == nil || !r.hasBuild {
 			continue
 		}
 		commands, _, _ := unstructured.NestedStringSlice(object.Object, path...)
@@ -178,13 +188,13 @@ func (r *run) addImportCommand(b *blueprint) error {
 }
 
 // assignHosts replaces the blueprint's hosts with those of the command. Hosts on the command line also set the numbers of replicas.
-func (r *run) assignHosts(b *blueprint) error {
+func assignHosts(b *blueprint, hosts hostSet, areNamed bool) error {
 	for _, previous := range b.hosts {
 		b.remove(infrav1.HostKind, previous.Name)
 	}
 	workers := 0
-	for _, h := range r.hosts {
-		object, err := b.hostObject(h, named(b.hosts, h.name))
+	for _, h := range hosts {
+		object, err := h.objectIn(b, named(b.hosts, h.name))
 		if err != nil {
 			return err
 		}
@@ -195,10 +205,10 @@ func (r *run) assignHosts(b *blueprint) error {
 			workers++
 		}
 	}
-	if !r.namesHosts() {
+	if !areNamed {
 		return b.reload()
 	}
-	err := setReplicas(b.find("KThreesControlPlane", b.controlPlane.Name), serversFor(len(r.servers)))
+	err := setReplicas(b.find("KThreesControlPlane", b.controlPlane.Name), serversFor(len(hosts.servers())))
 	if b.workers != nil {
 		err = errors.Join(err, setReplicas(b.find("MachineDeployment", b.workers.Name), workers))
 	}
@@ -207,73 +217,4 @@ func (r *run) assignHosts(b *blueprint) error {
 
 func setReplicas(object *unstructured.Unstructured, replicas int) error {
 	return unstructured.SetNestedField(object.Object, int64(replicas), "spec", "replicas")
-}
-
-// serversFor returns the largest odd number of servers, because an even number survives no more failures.
-func serversFor(hosts int) int { return hosts - (hosts+1)%2 }
-
-// hostObject returns the object of a host. It keeps the settings of an existing one, which may be nil.
-func (b *blueprint) hostObject(h *host, existing *infrav1.KThreesSSHHost) (*infrav1.KThreesSSHHost, error) {
-	object := &infrav1.KThreesSSHHost{ObjectMeta: metav1.ObjectMeta{Namespace: b.cluster.Namespace, Name: h.name}}
-	if existing != nil {
-		object.Labels = existing.Labels
-		object.Spec = existing.Spec
-	}
-	switch hasWorkerPool := existing != nil && existing.Spec.Pool != b.serverPool(); {
-	case h.server:
-		object.Spec.Pool = b.serverPool()
-	case hasWorkerPool:
-	case b.workers == nil:
-		return nil, fmt.Errorf("a worker needs exactly one MachineDeployment on existing hosts, or one named %s-md-0", b.cluster.Name)
-	default:
-		object.Spec.Pool = b.workerPool
-	}
-	if existing != nil && existing.Spec.Address != h.spec.Address && hasNodeIPOfAddress(existing) {
-		object.Spec.NodeIPs = nil
-		object.Spec.FlannelIface = ""
-	}
-	if len(h.spec.NodeIPs) > 0 {
-		object.Spec.NodeIPs = h.spec.NodeIPs
-	}
-	object.Spec.FlannelIface = cmp.Or(h.spec.FlannelIface, object.Spec.FlannelIface)
-	object.Spec.Address = h.spec.Address
-	object.Spec.User = h.spec.User
-	object.Spec.SecretName = hostSecretName(object)
-	return object, nil
-}
-
-// hasNodeIPOfAddress reports whether K3s uses the address of a host's login, so that the setting is outdated once that address changes.
-func hasNodeIPOfAddress(object *infrav1.KThreesSSHHost) bool {
-	address, _, _ := net.SplitHostPort(object.Spec.Address) // Without a port, it is not from this command.
-	return slices.Contains(object.Spec.NodeIPs, address)
-}
-
-// applyDefaults gives the control plane the values that the API server would add, because the first server is rendered before that.
-func (b *blueprint) applyDefaults(ctx context.Context) error {
-	object := b.find("KThreesControlPlane", b.controlPlane.Name)
-	validator, err := crdschema.For(object.GroupVersionKind())
-	if err != nil {
-		return err
-	}
-	if problems := validator.Validate(ctx, object); len(problems) > 0 {
-		return fmt.Errorf("KThreesControlPlane %s is invalid: %w", object.GetName(), manifest.Redact(problems.ToAggregate(), object))
-	}
-	return b.reload()
-}
-
-// print writes the objects as YAML. It omits Secrets, whose values the plugin never prints.
-func (o objects) print(w io.Writer) error {
-	for i := range o {
-		content, err := yaml.Marshal(o[i].Object)
-		if o[i].GetKind() == "Secret" {
-			content = fmt.Appendf(nil, "# Secret %s is omitted.\n", o[i].GetName())
-		}
-		if err == nil {
-			_, err = fmt.Fprintf(w, "---\n%s", content)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
 }

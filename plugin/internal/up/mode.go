@@ -7,8 +7,11 @@ import (
 	"fmt"
 	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/capk3s/capk3s/internal/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/plugin/internal/target"
 )
 
 // mode is what one call of "up" does. It follows from the flags and the cluster's newest backup.
@@ -27,6 +30,26 @@ const (
 	cancellation
 )
 
+// recovers reports whether the command restores a snapshot.
+func (m mode) recovers() bool { return m == recovery || m == resumedRecovery }
+
+// startsServer reports whether the command bootstraps the first server itself.
+func (m mode) startsServer() bool { return m == creation || m == resumedCreation || m.recovers() }
+
+// purpose returns the distinction that the checks make.
+func (m mode) purpose() purpose {
+	switch m {
+	case creation:
+		return forCreation
+	case hostAddition:
+		return forAddition
+	case recovery:
+		return forRecovery
+	default:
+		return forResumption
+	}
+}
+
 // load selects the mode, and reads the objects that it works with. A recovery selects its backup later, from the snapshot.
 func (r *run) load(ctx context.Context) (err error) {
 	if r.eraseHosts && r.snapshot == "" {
@@ -35,7 +58,7 @@ func (r *run) load(ctx context.Context) (err error) {
 	if r.source, err = findSnapshot(r.snapshot); err != nil {
 		return err
 	}
-	newest, err := r.newestBackup()
+	newest, err := r.files.newestBackup()
 	if err != nil {
 		return err
 	}
@@ -55,9 +78,9 @@ func (r *run) load(ctx context.Context) (err error) {
 	b := r.newest
 	switch {
 	case r.mode == backupOnly && r.yes:
-		return fmt.Errorf("--yes encrypts the Secrets, which needs all servers. Run: %s --yes", r.commandWithHosts(b))
+		return fmt.Errorf("--yes encrypts the Secrets, which needs all servers. Run: %s --yes", b.commandWithHosts())
 	case r.mode == creation:
-		b, err = r.readManifest(ctx)
+		b, err = r.request().readManifest(ctx)
 	case !b.unfinished() && r.backupFile != "" && r.backupFile != b.file:
 		b, err = r.readBackup(ctx, r.backupFile)
 	}
@@ -78,7 +101,7 @@ func (r *run) selectMode(ctx context.Context) (mode, error) {
 	case r.snapshot != "":
 		return r.selectRecoveryMode(ctx)
 	case isRecovering && r.namesHosts():
-		return 0, r.unfinishedError(b)
+		return 0, unfinishedError(b)
 	case isRecovering:
 		return recoveryEnd, nil
 	case b == nil && len(r.servers) == 0:
@@ -92,12 +115,12 @@ func (r *run) selectMode(ctx context.Context) (mode, error) {
 }
 
 // unfinishedError says how to continue the command that has written a backup.
-func (r *run) unfinishedError(b *blueprint) error {
+func unfinishedError(b *blueprint) error {
 	if b.snapshot() == "" {
-		return fmt.Errorf("%s belongs to an unfinished creation. To finish it, run: %s", b.file, r.commandWithHosts(b))
+		return fmt.Errorf("%s belongs to an unfinished creation. To finish it, run: %s", b.file, b.commandWithHosts())
 	}
 	return fmt.Errorf("%s belongs to an unfinished recovery. To return to the previous servers, run: %s. To finish the recovery, run the command "+
-		"with --snapshot again", b.file, r.cancelCommand())
+		"with --snapshot again", b.file, cancelCommand(b.cluster.Name))
 }
 
 func (r *run) modeOfCompleteCluster() mode {
@@ -114,7 +137,7 @@ func (r *run) selectRecoveryMode(ctx context.Context) (mode, error) {
 		return 0, errors.New("--servers is missing: name all hosts of the recovered cluster, or none to use those of the backup")
 	case b == nil:
 		return recovery, nil
-	case b.wasRecoveredFrom(r.source) && r.responds(ctx, k3s.EndpointOf(b.cluster)):
+	case wasRecoveredFrom(b, r.source) && r.responds(ctx, k3s.EndpointOf(b.cluster)):
 		r.progress.say(r.name, "The cluster was already recovered from this snapshot")
 		return r.modeOfCompleteCluster(), nil
 	case b.snapshot() != r.source.onHost:
@@ -127,24 +150,21 @@ func (r *run) selectRecoveryMode(ctx context.Context) (mode, error) {
 	return recovery, err
 }
 
-func (b *blueprint) wasRecoveredFrom(source snapshotSource) bool {
+func wasRecoveredFrom(b *blueprint, source snapshotSource) bool {
 	if b.record == nil || b.record.Restore == nil {
 		return false
 	}
 	return b.record.Restore.Result == initialization.RestoreCompleted && b.record.Restore.Snapshot == source.onHost
 }
 
-// namesHosts reports whether the command line has hosts. Otherwise they come from the backup.
-func (r *run) namesHosts() bool { return len(r.servers)+len(r.workers) > 0 }
-
 // use makes the command work with a manifest or a backup. It returns an error if the command line contradicts that backup.
 func (r *run) use(b *blueprint) (err error) {
 	r.blueprint = b
 	r.warnOfNamespace()
-	if err := r.checkKubeconfigFile(cmp.Or(r.removed, b)); err != nil || r.mode == creation {
+	if err := r.files.checkKubeconfigFile(cmp.Or(r.removed, b)); err != nil || r.mode == creation {
 		return err
 	}
-	recovers := r.mode == recovery || r.mode == resumedRecovery
+	recovers := r.mode.recovers()
 	endpoint := k3s.EndpointOf(b.cluster)
 	switch hasOtherEndpoint := r.endpoint != "" && !namesEndpoint(r.endpoint, endpoint); {
 	case r.mode == resumedCreation && b.wasRemoved():
@@ -164,7 +184,7 @@ func (r *run) use(b *blueprint) (err error) {
 		r.progress.say(r.name, "The cluster keeps its settings, because --filename and --version apply only to a new cluster")
 	}
 	if !r.namesHosts() && r.mode != backupOnly {
-		if r.hosts, err = r.hostsOf(b); err != nil {
+		if r.hosts, err = r.access.hostsOf(b); err != nil {
 			return err
 		}
 	}
@@ -176,4 +196,18 @@ func (r *run) use(b *blueprint) (err error) {
 		h.signers = distinct(slices.Concat(keys, h.signers)...)
 	}
 	return nil
+}
+
+const moveProcedure = "https://github.com/capk3s/capk3s/blob/main/docs/up-namespace.md#move-a-cluster-out-of-default"
+
+// warnOfNamespace reports keys that are beside the user's applications, unless the command line has chosen that.
+func (r *run) warnOfNamespace() {
+	const risk = "in the namespace default, where any application that may read Secrets becomes root on all hosts"
+	switch {
+	case r.blueprint.cluster.Namespace != metav1.NamespaceDefault, r.namespace != "":
+	case r.mode == creation:
+		r.progress.warn("the manifest stores the cluster's keys %s. Change its namespace to %s", risk, target.OwnNamespace)
+	case r.mode == hostAddition, r.mode == backupOnly:
+		r.progress.warn("the cluster's keys are %s. To move them, see %s", risk, moveProcedure)
+	}
 }

@@ -16,52 +16,62 @@ import (
 	"github.com/capk3s/capk3s/plugin/internal/command/hosts"
 )
 
-// resolveHosts turns the command's arguments into hosts. It logs in to those whose user, address or key only the host can settle,
-// because the cluster's objects need them.
-func (r *run) resolveHosts(ctx context.Context) error {
-	resolver := r.resolver()
-	resolver.KnownHostsFile = r.knownHosts
-	resolved, err := resolver.Resolve(ctx, slices.Concat(r.servers, r.workers))
+// namedHosts are the hosts of the command line, before [accessClient.settle].
+type namedHosts struct {
+	hosts hostSet
+	found map[*host]hosts.Resolved
+}
+
+// hasDefaultUser reports whether a host was named without a user, which a backup then supplies.
+func (n namedHosts) hasDefaultUser() bool {
+	return slices.ContainsFunc(n.hosts, func(h *host) bool { return n.found[h].HasDefaultUser })
+}
+
+// resolve turns the command's arguments into hosts, without a login. knownHostsFile is empty for the files that ssh reads.
+func (c *accessClient) resolve(ctx context.Context, servers, workers []string, knownHostsFile string) (namedHosts, error) {
+	resolver := c.resolver()
+	resolver.KnownHostsFile = knownHostsFile
+	resolved, err := resolver.Resolve(ctx, slices.Concat(servers, workers))
 	if err != nil {
-		return err
+		return namedHosts{}, err
 	}
-	found := map[*host]hosts.Resolved{}
+	n := namedHosts{found: map[*host]hosts.Resolved{}}
 	for i, next := range resolved {
-		h := &host{name: next.Name, server: i < len(r.servers), spec: next.Spec, trust: next.Trust, destination: next.Destination, dial: r.dial}
+		h := &host{name: next.Name, server: i < len(servers), spec: next.Spec, trust: next.Trust, destination: next.Destination, dial: c.dial}
 		if next.NeedsAddress {
-			r.useSSH(h, next.Login)
+			c.useSSH(h, next.Login)
 		} else {
-			r.addUserLogin(h, next.Login)
+			c.addUserLogin(h, next.Login)
 		}
-		found[h] = next
-		r.hosts = append(r.hosts, h)
+		n.found[h] = next
+		n.hosts = append(n.hosts, h)
 	}
-	r.route.setNamedServers(r.namedServers())
-	newest, err := r.newestBackup()
-	backup := cmp.Or(newest, r.backupFile)
-	if err == nil && backup != "" && slices.ContainsFunc(resolved, func(next hosts.Resolved) bool { return next.HasDefaultUser }) {
-		r.firstBackup, err = r.readBackup(ctx, backup)
-	}
-	if err != nil {
-		return err
-	}
+	c.route.setNamedServers(n.hosts.servers())
+	return n, nil
+}
+
+// settle logs in to the hosts whose user, address or key only the host can settle, because the cluster's objects need them. recorded is
+// the backup that has the default users, or nil.
+func (c *accessClient) settle(ctx context.Context, n namedHosts, recorded *blueprint, hasBackup bool) error {
 	// Without a backup, each host needs the user's login. Its prompts then come before any other output.
-	promptsFirst := backup == "" && r.ssh != nil && r.ssh.HasTerminal()
-	err = onEach(r.hosts, func(h *host) error { return r.settleLogin(ctx, h, found[h], promptsFirst) })
+	promptsFirst := !hasBackup && c.ssh != nil && c.ssh.HasTerminal()
+	err := onEach(n.hosts, func(h *host) error {
+		return h.settleLogin(ctx, n.found[h], c.usersFor(h, n.found[h], recorded), promptsFirst)
+	})
 	if err == nil {
 		// The servers are settled first, because they may forward the connections to a worker.
-		check := func(h *host) error { return h.checkOperatorsRoute(ctx, found[h].CertifiedName) }
-		err = errors.Join(onEach(r.hosts[:len(r.servers)], check), onEach(r.hosts[len(r.servers):], check))
+		check := func(h *host) error { return h.checkOperatorsRoute(ctx, n.found[h].CertifiedName) }
+		servers := n.hosts.servers()
+		err = errors.Join(onEach(servers, check), onEach(n.hosts[len(servers):], check))
 	}
-	if err = cmp.Or(err, r.checkDistinctAddresses()); err != nil {
+	if err = cmp.Or(err, n.hosts.checkDistinctAddresses()); err != nil {
 		return fmt.Errorf("nothing was changed, because not all hosts can be used:\n%w", err)
 	}
 	return nil
 }
 
 // settleLogin sets the user and the address of a host. It leaves a failed login to the check of the hosts, unless the address is unknown.
-func (r *run) settleLogin(ctx context.Context, h *host, found hosts.Resolved, logsIn bool) error {
-	users := r.usersFor(h, found)
+func (h *host) settleLogin(ctx context.Context, found hosts.Resolved, users []string, logsIn bool) error {
 	h.spec.User = users[0]
 	if h.userLogin == nil && h.trust.HasAuthority() {
 		// This process checks a certificate against the address. A failure recurs in the login.
@@ -81,11 +91,11 @@ func (r *run) settleLogin(ctx context.Context, h *host, found hosts.Resolved, lo
 }
 
 // usersFor returns the values of spec.user to try. Root follows ssh's default, because it was the default of v0.9.0.
-func (r *run) usersFor(h *host, found hosts.Resolved) []string {
+func (c *accessClient) usersFor(h *host, found hosts.Resolved, b *blueprint) []string {
 	if !found.HasDefaultUser {
 		return []string{h.spec.User}
 	}
-	if b := r.firstBackup; b != nil {
+	if b != nil {
 		i := slices.IndexFunc(b.hosts, func(object *infrav1.KThreesSSHHost) bool { return object.Spec.Address == h.spec.Address })
 		if i >= 0 {
 			return []string{b.hosts[i].Spec.User}
@@ -94,7 +104,7 @@ func (r *run) usersFor(h *host, found hosts.Resolved) []string {
 			return []string{object.Spec.User}
 		}
 	}
-	if own := found.Login.User; r.ssh != nil && own != "" && own != "root" {
+	if own := found.Login.User; c.ssh != nil && own != "" && own != "root" {
 		return []string{own, ""}
 	}
 	return []string{""}
@@ -208,9 +218,9 @@ func (h *host) pinCertifiedKey(ctx context.Context, name string) error {
 	return nil
 }
 
-func (r *run) checkDistinctAddresses() error {
+func (all hostSet) checkDistinctAddresses() error {
 	names := map[string]string{}
-	for _, h := range r.hosts {
+	for _, h := range all {
 		if earlier, isTaken := names[h.spec.Address]; isTaken {
 			return fmt.Errorf("the hosts %s and %s have the same address, %s", earlier, h.name, h.spec.Address)
 		}

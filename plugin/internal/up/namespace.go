@@ -12,49 +12,34 @@ import (
 
 	"github.com/capk3s/capk3s/internal/existinghosts"
 	"github.com/capk3s/capk3s/pkg/certs"
-	"github.com/capk3s/capk3s/plugin/internal/target"
 )
-
-const moveProcedure = "https://github.com/capk3s/capk3s/blob/main/docs/up-namespace.md#move-a-cluster-out-of-default"
-
-// warnOfNamespace reports keys that are beside the user's applications, unless the command line has chosen that.
-func (r *run) warnOfNamespace() {
-	const risk = "in the namespace default, where any application that may read Secrets becomes root on all hosts"
-	switch {
-	case r.blueprint.cluster.Namespace != metav1.NamespaceDefault, r.namespace != "":
-	case r.mode == creation:
-		r.progress.warn("the manifest stores the cluster's keys %s. Change its namespace to %s", risk, target.OwnNamespace)
-	case r.mode == hostAddition, r.mode == backupOnly:
-		r.progress.warn("the cluster's keys are %s. To move them, see %s", risk, moveProcedure)
-	}
-}
 
 // deleteMovedCluster deletes the cluster's objects from other namespaces. A snapshot has them there if the user has moved the cluster
 // between the snapshot and the backup. The providers would otherwise manage the hosts twice.
-func (r *run) deleteMovedCluster(ctx context.Context) error {
-	own, clusters := r.blueprint.cluster, &clusterv1.ClusterList{}
-	if err := r.client.List(ctx, clusters); err != nil {
+func (s staleObjects) deleteMovedCluster(ctx context.Context) error {
+	own, clusters := s.blueprint.cluster, &clusterv1.ClusterList{}
+	if err := s.client.List(ctx, clusters); err != nil {
 		return ignoreAbsent(err)
 	}
 	for i := range clusters.Items {
 		cluster := &clusters.Items[i]
-		isCopy, err := r.isMovedCluster(ctx, cluster)
+		isCopy, err := s.isMovedCluster(ctx, cluster)
 		if err != nil {
 			return err
 		}
 		if !isCopy {
 			continue
 		}
-		if err := r.deleteClusterObjects(ctx, cluster.Namespace); err != nil {
+		if err := s.deleteClusterObjects(ctx, cluster.Namespace); err != nil {
 			return err
 		}
-		if err := r.moveExtension(ctx, cluster.Namespace); err != nil {
+		if err := s.moveExtension(ctx, cluster.Namespace); err != nil {
 			return err
 		}
 		// The Cluster is deleted last, so that a repeated call finds the namespace.
 		object := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: cluster.Namespace, Name: own.Name}}
 		object.SetGroupVersionKind(clusterv1.GroupVersion.WithKind(clusterv1.ClusterKind))
-		if err := r.forceDelete(ctx, object); err != nil {
+		if err := s.forceDelete(ctx, object); err != nil {
 			return err
 		}
 	}
@@ -66,8 +51,8 @@ const movedAnnotation = "infrastructure.cluster.x-k8s.io/k3s-moved"
 
 // isMovedCluster recognizes the cluster by its server CA, because a cluster at a different site can have its name and its endpoint. It
 // records the result, because that CA is deleted next.
-func (r *run) isMovedCluster(ctx context.Context, cluster *clusterv1.Cluster) (bool, error) {
-	own := r.blueprint.cluster
+func (s staleObjects) isMovedCluster(ctx context.Context, cluster *clusterv1.Cluster) (bool, error) {
+	own := s.blueprint.cluster
 	if cluster.Namespace == own.Namespace || cluster.Name != own.Name || cluster.Spec.ControlPlaneEndpoint != own.Spec.ControlPlaneEndpoint {
 		return false, nil
 	}
@@ -75,17 +60,17 @@ func (r *run) isMovedCluster(ctx context.Context, cluster *clusterv1.Cluster) (b
 		return true, nil
 	}
 	serverCA := &corev1.Secret{}
-	err := r.client.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: certs.ServerCA.SecretName(own.Name)}, serverCA)
-	if err != nil || !r.blueprint.hasServerCA(serverCA.Data[corev1.TLSCertKey]) {
+	err := s.client.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: certs.ServerCA.SecretName(own.Name)}, serverCA)
+	if err != nil || !s.blueprint.hasServerCA(serverCA.Data[corev1.TLSCertKey]) {
 		return false, client.IgnoreNotFound(err)
 	}
-	return true, mergePatch(ctx, r.client, cluster, `{"metadata":{"annotations":{%q:""}}}`, movedAnnotation)
+	return true, mergePatch(ctx, s.client, cluster, `{"metadata":{"annotations":{%q:""}}}`, movedAnnotation)
 }
 
 // moveExtension enables the workers' updates in place for the cluster's namespace, if they were enabled for its previous one.
-func (r *run) moveExtension(ctx context.Context, previous string) error {
-	namespace, extension := r.blueprint.cluster.Namespace, &runtimev1.ExtensionConfig{}
-	err := r.client.Get(ctx, client.ObjectKey{Name: existinghosts.NewExtension("", namespace).Name}, extension)
+func (s staleObjects) moveExtension(ctx context.Context, previous string) error {
+	namespace, extension := s.blueprint.cluster.Namespace, &runtimev1.ExtensionConfig{}
+	err := s.client.Get(ctx, client.ObjectKey{Name: existinghosts.NewExtension("", namespace).Name}, extension)
 	if err != nil || extension.Spec.NamespaceSelector == nil {
 		return ignoreAbsent(err)
 	}
@@ -95,5 +80,5 @@ func (r *run) moveExtension(ctx context.Context, previous string) error {
 			extension.Spec.NamespaceSelector.MatchExpressions[i].Values = append(slices.Clone(e.Values), namespace)
 		}
 	}
-	return r.client.Patch(ctx, extension, client.MergeFrom(before))
+	return s.client.Patch(ctx, extension, client.MergeFrom(before))
 }

@@ -117,9 +117,9 @@ func TestUp_FollowsAMoveAndRecoversFromASnapshotBeforeIt(t *testing.T) {
 	m.Namespace = s.namespace
 	live, err := readCluster(t.Context(), m, "lab")
 	require.NoError(t, err)
-	file, err := s.session().nextBackup()
+	file, err := s.clusterFiles().nextBackup()
 	require.NoError(t, err)
-	_, _, err = s.session().vault.BackUp(t.Context(), live.Scope, file)
+	_, _, err = s.clusterFiles().vault.BackUp(t.Context(), live.Scope, file)
 	require.NoError(t, err)
 	assert.Contains(t, s.up("--servers pi1"), "are in the namespace "+s.namespace)
 	assert.Equal(t, token, s.token())

@@ -12,9 +12,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	"k8s.io/apimachinery/pkg/util/sets"
 
-	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/test/taskhost"
 	"github.com/capk3s/capk3s/test/tier"
@@ -82,16 +80,6 @@ func TestUp_RefusesAServerThatThisComputerCannotReach(t *testing.T) {
 	assert.Equal(t, before, s.hostFiles())
 }
 
-func TestProbeFromHere_RecognizesAClosedPortOnWindowsToo(t *testing.T) {
-	t.Parallel()
-	for errno, want := range map[syscall.Errno]hostops.PortState{syscall.ECONNREFUSED: hostops.PortClosed, 10061: hostops.PortClosed, syscall.EHOSTUNREACH: hostops.PortRejected} {
-		s := &session{systems: systems{dial: func(context.Context, string, string) (net.Conn, error) { return nil, &net.OpError{Err: errno} }}}
-		state, err := s.probeFromHere(t.Context(), &host{}, netip.MustParseAddrPort("192.0.2.11:6443"))
-		require.NoError(t, err)
-		assert.Equal(t, want, state)
-	}
-}
-
 func TestUp_ProbesFromTheRunningServersToANewHost(t *testing.T) {
 	tier.Extended(t)
 	t.Parallel()
@@ -99,24 +87,6 @@ func TestUp_ProbesFromTheRunningServersToANewHost(t *testing.T) {
 	s.up("-f ./lab.yaml --servers pi1")
 	s.useLAN("outside iptables -A INPUT -d 192.0.2.12 -p tcp --dport 22 -j REJECT")
 	assert.Contains(t, s.refuse("--workers pi2"), "host pi2: TCP port 22 of 192.0.2.12 is closed (refused) for pi1")
-}
-
-func TestPortPlan_IsLinearInTheWorkers(t *testing.T) {
-	t.Parallel()
-	count := func(workers int) int {
-		var nodes []*node
-		for i, address := 0, netip.MustParseAddr("10.0.0.1"); i < 3+workers; i, address = i+1, address.Next() {
-			h := &host{server: i < 3, spec: infrav1.KThreesSSHHostSpec{Address: address.String() + ":22"}}
-			nodes = append(nodes, &node{host: h, isNew: true, address: address})
-		}
-		probes, distinct := portPlan{apiPort: 6443, hasEtcd: true}.probes(nodes), sets.New[probe]()
-		for _, p := range probes {
-			distinct.Insert(*p)
-		}
-		assert.Len(t, probes, len(distinct))
-		return len(probes)
-	}
-	assert.Equal(t, 3*4*200, count(200)-count(0))
 }
 
 // The server is behind 1:1 NAT, and advertises its external address. The worker is in a different network.

@@ -2,6 +2,7 @@ package up
 
 import (
 	"fmt"
+	"io"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -11,6 +12,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
+	"sigs.k8s.io/yaml"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -109,4 +111,21 @@ func named[P client.Object](all []P, name string) (none P) {
 		return all[i]
 	}
 	return none
+}
+
+// print writes the objects as YAML. It omits Secrets, whose values the plugin never prints.
+func (o objects) print(w io.Writer) error {
+	for i := range o {
+		content, err := yaml.Marshal(o[i].Object)
+		if o[i].GetKind() == "Secret" {
+			content = fmt.Appendf(nil, "# Secret %s is omitted.\n", o[i].GetName())
+		}
+		if err == nil {
+			_, err = fmt.Fprintf(w, "---\n%s", content)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }

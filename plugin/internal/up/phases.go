@@ -38,15 +38,15 @@ func (r *run) phases() (description string, _ []phase) {
 		replaceKey     = phase{"Back up a new SSH key of the cluster, if it has one, and revoke the previous key", changes, r.finishKeyReplacement}
 		revokeKeys     = phase{"Revoke previous SSH keys of the cluster, and its key on hosts that have left", changes, r.revokeStaleKeys}
 		prepareHosts   = phase{"Give the hosts the cluster's SSH key and the providers' image", changes, r.watched(stall.Upload, r.prepareHosts)}
-		limitVXLAN     = phase{"Limit VXLAN to the cluster's hosts, if one has a public address", changes, r.limitVXLAN}
+		limitVXLAN     = phase{"Limit VXLAN to the cluster's hosts, if one has a public address", changes, step(r.vxlanFilter, vxlanFilter.limitVXLAN)}
 		openCluster    = phase{"Wait for the API", changes, r.openCluster}
-		install        = phase{"Install or upgrade the providers", changes, r.watched(stall.Providers, r.installProviders)}
+		install        = phase{"Install or upgrade the providers", changes, r.watched(stall.Providers, step(r.installer, installer.installProviders))}
 		addHosts       = phase{"Add the new hosts", changes, r.watched(stall.Cluster, r.addHosts)}
 		awaitCluster   = phase{"Wait for all hosts to join", changes, r.watched(stall.Cluster, r.awaitCluster)}
 		checkAPI       = phase{"Check the API", checks, r.checkAPI}
-		compare        = phase{"Compare --version and --filename with the cluster", checks, r.reportDifferences}
+		compare        = phase{"Compare --version and --filename with the cluster", checks, step(r.comparison, comparison.reportDifferences)}
 		enableWebhooks = phase{"Enable the admission webhooks", changes, r.enableWebhooks}
-		erasePrevious  = phase{"Erase the data that was set aside", erases, r.erasePreviousData}
+		erasePrevious  = phase{"Erase the data that was set aside", erases, step(r.previousCluster, previousCluster.erasePreviousData)}
 		backUp         = phase{"Write a backup and a copy of a snapshot", changes, r.finish}
 		backUpAtOnce   = phase{backUp.title, changes, r.backUpAtOnce}
 	)
@@ -55,17 +55,17 @@ func (r *run) phases() (description string, _ []phase) {
 		{"Start the first server", changes, r.startFirstServer},
 		openCluster,
 		install,
-		{"Let Cluster API update the workers in place", changes, r.watched(stall.Cluster, r.registerExtension)},
+		{"Let Cluster API update the workers in place", changes, r.watched(stall.Cluster, step(r.installer, installer.registerExtension))},
 		{"Hand the cluster over to its own providers", changes, r.watched(stall.Cluster, r.handOver)},
 		addHosts, replaceKey, awaitCluster,
-		{"Keep K3s' add-ons on the servers", changes, r.watched(stall.Cluster, r.placeAddOns)},
+		{"Keep K3s' add-ons on the servers", changes, r.watched(stall.Cluster, step(r.installer, installer.placeAddOns))},
 		backUp, revokeKeys,
 	}
 	restore := []phase{
 		prepareHosts, assignHosts, limitVXLAN,
 		{"Copy the snapshot to the first server", changes, r.watched(stall.Upload, r.copySnapshot)},
-		{"Stop K3s on the previous servers and the workers", changes, r.stopPreviousCluster},
-		{"Set the first server's previous data aside, and erase any earlier attempt", erases, r.clearFirstHost},
+		{"Stop K3s on the previous servers and the workers", changes, step(r.previousCluster, previousCluster.stopPreviousCluster)},
+		{"Set the first server's previous data aside, and erase any earlier attempt", erases, step(r.previousCluster, previousCluster.clearFirstHost)},
 		{"Restore the snapshot on the first server", changes, r.startRestoredServer},
 		{"Bypass the admission webhooks", changes, r.watched(stall.API, r.bypassUsersWebhooks)},
 		openCluster,
@@ -113,13 +113,7 @@ func (r *run) phases() (description string, _ []phase) {
 	case resumedRecovery:
 		return "resume the recovery of the cluster", slices.Concat([]phase{checkHosts, checkResumable, reserveHosts, resumeKey}, restore)
 	default:
-		return "cancel the recovery of the cluster", []phase{
-			{"Check that the recovery can be canceled", checks, r.checkCancelable},
-			{"Stop the workers, and erase the restored server", erases, r.eraseAttempt},
-			{"Move the previous data back, and start the previous servers and the workers", changes, r.startPreviousCluster},
-			{"Revoke the SSH key that the recovery has generated", changes, r.revokeAttemptKeys},
-			{"Retire the recovery's backups", changes, r.retireBackups},
-		}
+		return "cancel the recovery of the cluster", r.cancellationPhases()
 	}
 }
 
@@ -131,5 +125,27 @@ func printPhases(w io.Writer, description string, phases []phase) {
 			mark = " (ERASES DATA)"
 		}
 		fmt.Fprintf(w, "%3d. %s%s\n", i+1, p.title, mark)
+	}
+}
+
+// cancellationPhases returns the steps of --cancel-recovery, which share one canceler.
+func (r *run) cancellationPhases() []phase {
+	c := &canceler{
+		name: r.name, blueprint: r.blueprint, hosts: r.hosts, readBackup: r.readBackup,
+		files: r.files, access: r.access, reservations: r.reservations, progress: r.progress,
+		result: &canceled{Cluster: r.name, Started: []string{}},
+	}
+	check := func(ctx context.Context) error {
+		err := c.checkCancelable(ctx)
+		r.hosts = c.hosts // The end of the command disconnects them.
+		r.outcome = c.result
+		return err
+	}
+	return []phase{
+		{"Check that the recovery can be canceled", checks, check},
+		{"Stop the workers, and erase the restored server", erases, c.eraseAttempt},
+		{"Move the previous data back, and start the previous servers and the workers", changes, c.startPreviousCluster},
+		{"Revoke the SSH key that the recovery has generated", changes, c.revokeAttemptKeys},
+		{"Retire the recovery's backups", changes, c.retireBackups},
 	}
 }

@@ -56,17 +56,17 @@ type placement struct {
 
 // readPlacement uses the cluster's spec, or the backup's until the cluster has one. A server keeps its taints when that spec changes, so the
 // servers' own KThreesConfigs count too.
-func (r *run) readPlacement(ctx context.Context, b *blueprint, serverHosts int) (placement, error) {
+func (in installer) readPlacement(ctx context.Context, b *blueprint, serverHosts int) (placement, error) {
 	controlPlane := &controlplanev1.KThreesControlPlane{}
-	if err := r.client.Get(ctx, client.ObjectKeyFromObject(b.controlPlane), controlPlane); ignoreAbsent(err) != nil {
+	if err := in.client.Get(ctx, client.ObjectKeyFromObject(b.controlPlane), controlPlane); ignoreAbsent(err) != nil {
 		return placement{}, err
 	} else if err != nil {
 		controlPlane = b.controlPlane
 	}
 	list := &unstructured.UnstructuredList{}
 	list.SetGroupVersionKind(bootstrapv1.GroupVersion.WithKind(bootstrapv1.KThreesConfigKind + "List"))
-	err := r.client.List(ctx, list, client.InNamespace(b.cluster.Namespace),
-		client.MatchingLabels{clusterv1.ClusterNameLabel: r.name, clusterv1.MachineControlPlaneLabel: ""})
+	err := in.client.List(ctx, list, client.InNamespace(b.cluster.Namespace),
+		client.MatchingLabels{clusterv1.ClusterNameLabel: in.name, clusterv1.MachineControlPlaneLabel: ""})
 	if ignoreAbsent(err) != nil {
 		return placement{}, err
 	}
@@ -149,15 +149,15 @@ func (p placement) applyTo(d *appsv1.Deployment) (changed bool) {
 }
 
 // startPlacement places the existing Deployments, and has the API server place those that clusterctl creates later.
-func (r *run) startPlacement(ctx context.Context, servers serverPool) (p placement, _ error) {
-	err := r.await(ctx, "Checking the providers", func() (err error) {
-		if p, err = r.readPlacement(ctx, r.blueprint, len(servers.named)+len(servers.unnamed)); err != nil {
+func (in installer) startPlacement(ctx context.Context, servers serverPool) (p placement, _ error) {
+	err := in.progress.await(ctx, in.name, "Checking the providers", func() (err error) {
+		if p, err = in.readPlacement(ctx, in.blueprint, len(servers.named)+len(servers.unnamed)); err != nil {
 			return err
 		}
-		if err := r.applyPlacementPolicies(ctx, p); err != nil {
+		if err := in.applyPlacementPolicies(ctx, p); err != nil {
 			return err
 		}
-		_, err = r.place(ctx, p)
+		_, err = in.place(ctx, p)
 		return err
 	})
 	return p, err
@@ -165,13 +165,13 @@ func (r *run) startPlacement(ctx context.Context, servers serverPool) (p placeme
 
 // keepPlacing places new Deployments until stop is called, for a K3s without mutating policies. clusterctl waits for cert-manager, which
 // cannot start on a tainted server otherwise.
-func (r *run) keepPlacing(ctx context.Context, p placement) (stop func()) {
+func (in installer) keepPlacing(ctx context.Context, p placement) (stop func()) {
 	// stop cancels no request, because client-go would print that.
 	untilStop, cancel := context.WithCancel(ctx)
 	var running sync.WaitGroup
 	running.Go(func() {
 		for pause(untilStop) == nil {
-			_, _ = r.place(ctx, p) // The wait for the providers repeats this until it succeeds.
+			_, _ = in.place(ctx, p) // The wait for the providers repeats this until it succeeds.
 		}
 	})
 	return func() {
@@ -181,20 +181,20 @@ func (r *run) keepPlacing(ctx context.Context, p placement) (stop func()) {
 }
 
 // place patches the Deployments that lack a setting, and returns the state after that.
-func (r *run) place(ctx context.Context, p placement) (installation, error) {
-	found, err := r.readInstallation(ctx)
+func (in installer) place(ctx context.Context, p placement) (installation, error) {
+	found, err := in.readInstallation(ctx)
 	if err != nil {
 		return found, err
 	}
 	for i := range found.deployments {
 		d := &found.deployments[i]
 		if before := d.DeepCopy(); p.applyTo(d) {
-			if err := r.client.Patch(ctx, d, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); err != nil {
+			if err := in.client.Patch(ctx, d, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); err != nil {
 				return found, err
 			}
 		}
 	}
-	return found, r.placeDNS(ctx)
+	return found, in.placeDNS(ctx)
 }
 
 // dnsLabels selects the Pods of CoreDNS. Cluster API exits unless it can resolve the control plane provider's Service when it starts, so
@@ -205,9 +205,9 @@ var dnsLabels = map[string]string{"k8s-app": "kube-dns"}
 const defaultTolerationSeconds = 300
 
 // placeDNS changes the running Pods, which does not restart them.
-func (r *run) placeDNS(ctx context.Context) error {
+func (in installer) placeDNS(ctx context.Context) error {
 	pods := &corev1.PodList{}
-	if err := r.client.List(ctx, pods, client.InNamespace(metav1.NamespaceSystem), client.MatchingLabels(dnsLabels)); err != nil {
+	if err := in.client.List(ctx, pods, client.InNamespace(metav1.NamespaceSystem), client.MatchingLabels(dnsLabels)); err != nil {
 		return err
 	}
 	for i := range pods.Items {
@@ -220,17 +220,17 @@ func (r *run) placeDNS(ctx context.Context) error {
 		}
 		before := pod.DeepCopy()
 		pod.Spec.Tolerations[n].TolerationSeconds = leaveDeadHost.TolerationSeconds
-		if err := r.client.Patch(ctx, pod, client.MergeFrom(before)); client.IgnoreNotFound(err) != nil {
+		if err := in.client.Patch(ctx, pod, client.MergeFrom(before)); client.IgnoreNotFound(err) != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (r *run) warnOfPlacement(ctx context.Context, b *blueprint, found installation) {
-	p, err := r.readPlacement(ctx, b, 1)
+func (in installer) warnOfPlacement(ctx context.Context, b *blueprint, found installation) {
+	p, err := in.readPlacement(ctx, b, 1)
 	if err != nil {
-		r.progress.warn("the providers' placement could not be checked: %v", err)
+		in.progress.warn("the providers' placement could not be checked: %v", err)
 		return
 	}
 	for i := range found.deployments {
@@ -240,7 +240,7 @@ func (r *run) warnOfPlacement(ctx context.Context, b *blueprint, found installat
 			problem = "can run on a worker, which then controls all hosts"
 		}
 		if p.applyTo(d) {
-			r.progress.warn("the Deployment %s %s. To correct that, run: %s", d.Name, problem, r.commandWithHosts(b))
+			in.progress.warn("the Deployment %s %s. To correct that, run: %s", d.Name, problem, b.commandWithHosts())
 			return
 		}
 	}

@@ -25,7 +25,7 @@ const (
 )
 
 // applyPlacementPolicies does nothing if the API server has no mutating policies.
-func (r *run) applyPlacementPolicies(ctx context.Context, p placement) error {
+func (in installer) applyPlacementPolicies(ctx context.Context, p placement) error {
 	for name, spec := range map[string]admissionv1.MutatingAdmissionPolicySpec{
 		placementPolicy: p.policy(), dnsPolicy: dnsPolicySpec(), addOnPolicy: p.addOnPolicy(), volumeHelperPolicy: volumeHelperPolicySpec(),
 	} {
@@ -33,9 +33,9 @@ func (r *run) applyPlacementPolicies(ctx context.Context, p placement) error {
 		spec.FailurePolicy = new(admissionv1.Ignore)
 		spec.ReinvocationPolicy = admissionv1.NeverReinvocationPolicy
 		objectMeta := metav1.ObjectMeta{Name: name}
-		err := r.applyAdmissionObject(ctx, "MutatingAdmissionPolicy", &admissionv1.MutatingAdmissionPolicy{ObjectMeta: objectMeta, Spec: spec})
+		err := in.applyAdmissionObject(ctx, "MutatingAdmissionPolicy", &admissionv1.MutatingAdmissionPolicy{ObjectMeta: objectMeta, Spec: spec})
 		if err == nil {
-			err = r.applyAdmissionObject(ctx, "MutatingAdmissionPolicyBinding", &admissionv1.MutatingAdmissionPolicyBinding{
+			err = in.applyAdmissionObject(ctx, "MutatingAdmissionPolicyBinding", &admissionv1.MutatingAdmissionPolicyBinding{
 				ObjectMeta: objectMeta, Spec: admissionv1.MutatingAdmissionPolicyBindingSpec{PolicyName: name},
 			})
 		}
@@ -46,14 +46,14 @@ func (r *run) applyPlacementPolicies(ctx context.Context, p placement) error {
 	return nil
 }
 
-func (r *run) applyAdmissionObject(ctx context.Context, kind string, typed client.Object) error {
+func (in installer) applyAdmissionObject(ctx context.Context, kind string, typed client.Object) error {
 	fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(typed)
 	if err != nil {
 		return err
 	}
 	object := &unstructured.Unstructured{Object: fields}
 	object.SetGroupVersionKind(admissionv1.SchemeGroupVersion.WithKind(kind))
-	return r.applyIfChanged(ctx, object)
+	return in.applyIfChanged(ctx, object)
 }
 
 func matchResource(group, resource string, selector *metav1.LabelSelector, operations ...admissionv1.OperationType) *admissionv1.MatchResources {

@@ -13,7 +13,6 @@ import (
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -21,32 +20,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/plugin/internal/target"
 	"github.com/capk3s/capk3s/test/tier"
 )
-
-func toleratedKeys(tolerations []corev1.Toleration) (keys []string) {
-	for _, toleration := range tolerations {
-		keys = append(keys, toleration.Key)
-	}
-	return keys
-}
-
-func TestPlacement_ToleratesTheSpecsTaintsButNotThatOfARecovery(t *testing.T) {
-	t.Parallel()
-	spec := &bootstrapv1.KThreesConfigSpec{
-		AgentConfig: bootstrapv1.AgentConfig{
-			NodeTaints:           []string{"a=1:NoSchedule,b:NoExecute", "a=2:NoExecute", ":NoSchedule", corev1.TaintNodeNotReady + ":NoExecute"},
-			KubeletArgs:          []string{"register-with-taints=c=1:NoSchedule,d:NoSchedule", "max-pods=5"},
-			KubeletConfiguration: apiextensionsv1.JSON{Raw: []byte(`{"registerWithTaints":[{"key":"e","effect":"NoSchedule"}]}`)},
-		},
-		Files: []bootstrapv1.File{{Path: "/etc/rancher/k3s/config.yaml.d/own.yaml", Content: "node-taint+: [example.com/f=true:NoSchedule]"}},
-	}
-	keys := taintKeys(&withRecoveryTaint(&bootstrapv1.KThreesConfig{Spec: *spec}).Spec)
-	require.Contains(t, keys, recoveryTaint)
-	assert.Equal(t, []string{corev1.TaintNodeUnreachable, "a", "b", "c", "d", "e", "example.com/f"}, toleratedKeys(newPlacement(keys, 1).tolerations))
-}
 
 // upWith runs a command whose client has interceptors.
 func (s *installedSite) upWith(arguments string, funcs interceptor.Funcs) (string, error) {

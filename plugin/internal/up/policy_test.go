@@ -152,7 +152,7 @@ func TestPolicy_RefusesTheDeletionOfAServerThatCannotBeReplaced(t *testing.T) {
 	require.Error(t, dryRunAs(t, "system:serviceaccount:flux-system:kustomize-controller").Delete(ctx, server))
 	stale := &metav1.PartialObjectMetadata{ObjectMeta: server.ObjectMeta}
 	stale.SetGroupVersionKind(clusterv1.GroupVersion.WithKind("Machine"))
-	require.NoError(t, (&run{client: &target.Management{Client: env.Client}}).forceDelete(ctx, stale), "a recovery or a move")
+	require.NoError(t, staleObjects{client: &target.Management{Client: env.Client}}.forceDelete(ctx, stale), "a recovery or a move")
 }
 
 func TestPolicy_KeepsTheWorkingServersWhileOneIsBeingDeleted(t *testing.T) {

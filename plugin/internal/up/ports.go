@@ -149,8 +149,8 @@ func (n *node) addressForClients() netip.Addr {
 	return n.sshAddress().Addr()
 }
 
-func (r *run) examinePorts(ctx context.Context, nodes []*node, backend string) ([]verdict, error) {
-	b := r.blueprint
+func (nc networkChecks) examinePorts(ctx context.Context, nodes []*node, backend string) ([]verdict, error) {
+	b := nc.blueprint
 	endpoint := k3s.EndpointOf(b.cluster)
 	apiPort, _ := strconv.ParseUint(b.serverPort(), 10, 16) // The spec is valid.
 	virtual, _ := findKubeVIP(b.serverSpec())
@@ -170,7 +170,7 @@ func (r *run) examinePorts(ctx context.Context, nodes []*node, backend string) (
 			login := cmp.Or(p.to, nodes[0]).secondLogin()
 			local.Go(func() (err error) {
 				defer login.disconnect()
-				p.state, err = r.probeFromHere(ctx, login, p.target)
+				p.state, err = nc.probeFromHere(ctx, login, p.target)
 				return err
 			})
 		}
@@ -179,7 +179,7 @@ func (r *run) examinePorts(ctx context.Context, nodes []*node, backend string) (
 	if err := cmp.Or(local.Wait(), ctx.Err(), err); err != nil {
 		return nil, err
 	}
-	return judgePorts(nodes, probes, b.firewallRules(nodes)), nil
+	return judgePorts(nodes, probes, firewallRulesOf(b, nodes)), nil
 }
 
 // runProbes sets the state of the probes that start at the node.
@@ -209,10 +209,10 @@ func (n *node) runProbes(ctx context.Context, probes []*probe) error {
 }
 
 // probeFromHere returns an error if a host behind a jump host does not forward connections.
-func (s *session) probeFromHere(ctx context.Context, h *host, target netip.AddrPort) (hostops.PortState, error) {
+func (nc networkChecks) probeFromHere(ctx context.Context, h *host, target netip.AddrPort) (hostops.PortState, error) {
 	ctx, cancel := context.WithTimeout(ctx, portTimeout)
 	defer cancel()
-	conn, err := s.dialFromHere(ctx, h, target.String())
+	conn, err := nc.access.dialFromHere(ctx, h, target.String())
 	switch {
 	case err == nil:
 		_ = conn.Close()

@@ -10,9 +10,6 @@ import (
 	"sync"
 	"time"
 
-	"sigs.k8s.io/yaml"
-
-	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/plugin/internal/cli"
 	"github.com/capk3s/capk3s/plugin/internal/output"
@@ -57,17 +54,6 @@ func (p *progress) useClock(now func() time.Time) {
 	if now != nil {
 		p.now = now
 		p.start = now()
-	}
-}
-
-// hideSecretsOf adds the values of a cluster's Secrets to the redaction, and the passwords that its specs have inline.
-func (p *progress) hideSecretsOf(b *blueprint) {
-	for _, secret := range b.secrets {
-		p.secrets.AddSecret(secret)
-	}
-	for _, spec := range []*bootstrapv1.KThreesConfigSpec{b.serverSpec(), b.workerSpec} {
-		settings, _ := yaml.Marshal(spec) // A decoded object can be encoded.
-		p.secrets.AddSettings(string(settings))
 	}
 }
 
@@ -211,9 +197,9 @@ func (e pendingError) Error() string { return string(e) }
 const quietPeriod = 45 * time.Second
 
 // await calls attempt until it succeeds or ctx ends. It prints errors that last, because they may need the user.
-func (s *session) await(ctx context.Context, state string, attempt func() error) error {
-	s.progress.say(s.name, "%s", state)
-	expectedUntil := s.progress.now().Add(quietPeriod)
+func (p *progress) await(ctx context.Context, subject, state string, attempt func() error) error {
+	p.say(subject, "%s", state)
+	expectedUntil := p.now().Add(quietPeriod)
 	var follower cli.Follower // It has no timeout, because ctx has the timeout of the whole command.
 	return follower.Follow(ctx, cli.Operation{}, func(ctx context.Context) (bool, error) {
 		err := attempt()
@@ -221,10 +207,10 @@ func (s *session) await(ctx context.Context, state string, attempt func() error)
 		case err == nil || ctx.Err() != nil:
 			return true, ctx.Err()
 		case isPending:
-			s.progress.say(s.name, "%s: %s", state, reason)
-			expectedUntil = s.progress.now().Add(quietPeriod)
-		case s.progress.now().After(expectedUntil):
-			s.progress.sayFailure(s.name, state, err)
+			p.say(subject, "%s: %s", state, reason)
+			expectedUntil = p.now().Add(quietPeriod)
+		case p.now().After(expectedUntil):
+			p.sayFailure(subject, state, err)
 		}
 		return false, nil
 	})

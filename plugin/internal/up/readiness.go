@@ -16,13 +16,14 @@ import (
 	"github.com/capk3s/capk3s/internal/initialization"
 	"github.com/capk3s/capk3s/internal/localvolume"
 	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/plugin/internal/target"
 )
 
-// awaitCluster waits until each named host has joined or is a spare, etcd has its members, and running providers have reported that.
-func (r *run) awaitCluster(ctx context.Context) error {
-	providers := r.client.WatchProviders()
-	return r.await(ctx, "Waiting for all hosts to join", func() error {
-		live, err := readCluster(ctx, r.client, r.name)
+// awaitReady waits until each named host has joined or is a spare, etcd has its members, and running providers have reported that.
+func awaitReady(ctx context.Context, m *target.Management, name string, hosts hostSet, p *progress) error {
+	providers := m.WatchProviders()
+	return p.await(ctx, name, "Waiting for all hosts to join", func() error {
+		live, err := readCluster(ctx, m, name)
 		if err != nil {
 			return err
 		}
@@ -33,10 +34,10 @@ func (r *run) awaitCluster(ctx context.Context) error {
 			return pendingError(problem)
 		}
 		var waitingHost string
-		for _, h := range r.hosts {
+		for _, h := range hosts {
 			state, isSettled := live.describe(h.name)
 			if state != "" {
-				r.progress.say(h.name, "%s", state)
+				p.say(h.name, "%s", state)
 			}
 			if !isSettled {
 				waitingHost = cmp.Or(waitingHost, "host "+h.name+" has neither joined nor is a spare")
@@ -98,13 +99,6 @@ func isServer(machine *clusterv1.Machine) bool {
 
 func describeDeletion(machine *clusterv1.Machine) string {
 	return withCause("Machine "+machine.Name+" is being deleted", conditions.GetMessage(machine, clusterv1.MachineDeletingCondition))
-}
-
-func withCause(state, cause string) string {
-	if cause == "" {
-		return state
-	}
-	return state + ": " + cause
 }
 
 // controlPlaneProblem returns what keeps the operator from creating servers, or "".

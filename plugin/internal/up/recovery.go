@@ -15,6 +15,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/internal/existinghosts"
 	"github.com/capk3s/capk3s/internal/existinghosts/claim"
 	"github.com/capk3s/capk3s/internal/initialization"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
@@ -28,14 +29,18 @@ import (
 
 func (r *run) planRecovery(ctx context.Context) error {
 	b := r.blueprint
-	if b.record == nil || k3s.UsesDatastore(b.serverSpec()) || len(r.namedServers()) == 0 {
+	if b.record == nil || k3s.UsesDatastore(b.serverSpec()) || len(r.hosts.servers()) == 0 {
 		return fmt.Errorf("%s is not the backup of a cluster that has run with embedded etcd on existing hosts", b.file)
 	}
-	erased := slices.DeleteFunc(slices.Clone(r.hosts), func(h *host) bool { return h.report.Claim == "" || b.keepsWorker(h) })
+	erased := slices.DeleteFunc(slices.Clone(r.hosts), func(h *host) bool { return h.report.Claim == "" || h.staysWorkerIn(b) })
 	if err := r.checkPreviousCluster(ctx, erased); err != nil {
 		return err
 	}
-	return unchanged(r.addRestoredServer(ctx, erased))
+	planner := recoveryPlanner{
+		name: r.name, version: r.version, source: r.source, blueprint: b, newest: r.newest, hosts: r.hosts, namesHosts: r.namesHosts(),
+		providers: r.providerSource(), progress: r.progress,
+	}
+	return unchanged(planner.addRestoredServer(ctx, erased))
 }
 
 // checkPreviousCluster returns an error if the cluster still works, or if the user has not agreed to erase its hosts.
@@ -60,27 +65,42 @@ func (r *run) checkPreviousCluster(ctx context.Context, erased []*host) error {
 	return fmt.Errorf("nothing was changed. %s", consent)
 }
 
+// recoveryPlanner turns a backup into the unfinished backup of a recovery.
+type recoveryPlanner struct {
+	// version is the value of --version.
+	name, version string
+	source        snapshotSource
+	// newest is the cluster's newest backup, or nil.
+	blueprint, newest *blueprint
+	hosts             hostSet
+	// namesHosts is false if the hosts come from the backup.
+	namesHosts bool
+	providers  providerSource
+	progress   *progress
+}
+
 // addRestoredServer changes the blueprint into the unfinished backup of the recovery.
-func (r *run) addRestoredServer(ctx context.Context, erased []*host) error {
-	b := r.blueprint
+func (p recoveryPlanner) addRestoredServer(ctx context.Context, erased []*host) error {
+	b := p.blueprint
 	source, err := checksum(b.file)
 	if err != nil {
 		return err
 	}
-	if err := errors.Join(r.adoptVersion(), r.adoptEncryption(ctx)); err != nil {
+	if err := errors.Join(p.adoptVersion(), p.adoptEncryption(ctx)); err != nil {
 		return err
 	}
-	first := firstServer{snapshot: r.source.onHost, previous: r.omittedHosts(), source: source}
+	first := firstServer{snapshot: p.source.onHost, previous: p.omittedHosts(), source: source}
 	record := &initialization.Record{FirstTime: b.record.FirstTime, Network: b.record.Network, Certificates: b.record.Certificates}
-	r.dropLostObjects()
-	if err := errors.Join(r.assignHosts(b), r.releaseClaims(erased), r.addSSHSecrets()); err != nil {
+	p.dropLostObjects()
+	if err := errors.Join(assignHosts(b, p.hosts, p.namesHosts), p.releaseClaims(erased), addSSHSecrets(b, p.newest, p.hosts)); err != nil {
 		return err
 	}
-	h := r.firstHost(r.hostForRestore())
-	if err := r.checkToolsForRecovery(ctx, h); err != nil {
+	h := p.firstHost(p.hostForRestore())
+	lacksProviders := p.source.content != nil && !p.source.content.HasProviders
+	if err := p.providers.checkToolsForRecovery(ctx, h, lacksProviders); err != nil {
 		return err
 	}
-	if err := r.checkRestoreOn(ctx, h); err != nil {
+	if err := p.checkRestoreOn(ctx, h); err != nil {
 		return fmt.Errorf("host %s cannot restore the snapshot: %w", h.name, err)
 	}
 	first.host = h.name
@@ -88,12 +108,12 @@ func (r *run) addRestoredServer(ctx context.Context, erased []*host) error {
 }
 
 // checkRestoreOn runs the checks that only the first host needs. No space becomes free there, because its previous data stays.
-func (r *run) checkRestoreOn(ctx context.Context, h *host) error {
+func (p recoveryPlanner) checkRestoreOn(ctx context.Context, h *host) error {
 	if !h.HasSystemd {
 		return errors.New("it has no systemd")
 	}
 	// The host needs room for K3s, its first images, the snapshot, and the database with the copy from which etcd builds it.
-	kibibytes := 1<<20 + 3*r.source.size>>10
+	kibibytes := 1<<20 + 3*p.source.size>>10
 	found, err := h.shell().CheckRestoreHost(ctx, kibibytes)
 	switch {
 	case err != nil:
@@ -108,8 +128,8 @@ func (r *run) checkRestoreOn(ctx context.Context, h *host) error {
 
 // hostForRestore prefers a server that has no data. The host of an earlier attempt comes first, because only its cleanup ends a
 // bootstrap that may still restore the earlier snapshot.
-func (r *run) hostForRestore() *host {
-	servers := r.namedServers()
+func (p recoveryPlanner) hostForRestore() *host {
+	servers := p.hosts.servers()
 	for _, isPreferred := range []func(*host) bool{
 		func(h *host) bool { return len(h.Attempts) > 0 },
 		func(h *host) bool { return h.report.Claim == "" },
@@ -121,34 +141,16 @@ func (r *run) hostForRestore() *host {
 	return servers[0]
 }
 
-func namesOf(hosts []*host) string {
-	names := make([]string, len(hosts))
-	for i, h := range hosts {
-		names[i] = h.name
-	}
-	return strings.Join(names, ", ")
-}
-
-// keepsWorker reports whether a host stays a worker with its Machine from the backup, and so keeps its volumes.
-func (b *blueprint) keepsWorker(h *host) bool {
-	machine := b.machineWith(h.report.Claim)
-	if machine == nil || h.server || machine.Spec.Host != h.name {
-		return false
-	}
-	_, wasServer := machine.Labels[clusterv1.MachineControlPlaneLabel]
-	return !wasServer
-}
-
 // omittedHosts warns about the hosts that the recovered cluster lacks, and returns the addresses of those that were servers. The newest
 // backup can have more hosts than the snapshot's.
-func (r *run) omittedHosts() (servers []netip.Addr) {
-	b := r.blueprint
+func (p recoveryPlanner) omittedHosts() (servers []netip.Addr) {
+	b := p.blueprint
 	known := b.hosts
-	if r.newest != nil && r.newest.isSameCluster(b) {
-		known = slices.Concat(known, r.newest.hosts)
+	if p.newest != nil && p.newest.isSameCluster(b) {
+		known = slices.Concat(known, p.newest.hosts)
 	}
 	seen := map[string]bool{}
-	for _, h := range r.hosts {
+	for _, h := range p.hosts {
 		seen[h.spec.Address] = true
 	}
 	for _, previous := range known {
@@ -156,8 +158,8 @@ func (r *run) omittedHosts() (servers []netip.Addr) {
 			continue
 		}
 		seen[previous.Spec.Address] = true
-		if !r.namesAtNewAddress(previous) {
-			r.progress.warn("host %s leaves the cluster, but may still have its keys. It must not start K3s again: keep it off the network "+
+		if !p.namesAtNewAddress(previous) {
+			p.progress.warn("host %s leaves the cluster, but may still have its keys. It must not start K3s again: keep it off the network "+
 				"until it is reinstalled or cleaned.", previous.Name)
 		}
 		if address, err := netip.ParseAddrPort(previous.Spec.Address); err == nil && previous.Spec.Pool == b.serverPool() {
@@ -168,9 +170,9 @@ func (r *run) omittedHosts() (servers []netip.Addr) {
 }
 
 // namesAtNewAddress reports whether the command line has a backup's host, with the same name and host key.
-func (r *run) namesAtNewAddress(previous *infrav1.KThreesSSHHost) bool {
-	h := r.host(previous.Name)
-	for _, b := range []*blueprint{r.blueprint, r.newest} {
+func (p recoveryPlanner) namesAtNewAddress(previous *infrav1.KThreesSSHHost) bool {
+	h := p.hosts.find(previous.Name)
+	for _, b := range []*blueprint{p.blueprint, p.newest} {
 		if h != nil && b != nil && slices.Contains(b.hosts, previous) {
 			return sharesHostKey(string(h.trust.File()), string(b.data(previous.Spec.SecretName, infrav1.KnownHostsKey)))
 		}
@@ -179,10 +181,10 @@ func (r *run) namesAtNewAddress(previous *infrav1.KThreesSSHHost) bool {
 }
 
 // dropLostObjects removes the Machines that the recovered cluster does not have, and the records of their operations.
-func (r *run) dropLostObjects() {
-	b := r.blueprint
+func (p recoveryPlanner) dropLostObjects() {
+	b := p.blueprint
 	for _, machine := range b.machines {
-		kept := slices.ContainsFunc(r.hosts, func(h *host) bool { return b.keepsWorker(h) && h.report.Claim == machine.Spec.ProviderID })
+		kept := slices.ContainsFunc(p.hosts, func(h *host) bool { return h.staysWorkerIn(b) && h.report.Claim == machine.Spec.ProviderID })
 		if !kept {
 			b.remove("Machine", machine.Name)
 			b.remove(infrav1.MachineKind, machine.Spec.InfrastructureRef.Name)
@@ -195,7 +197,7 @@ func (r *run) dropLostObjects() {
 			b.remove("Secret", secret.Name)
 		}
 	}
-	b.remove("Secret", clustersecret.RecordsSecretName(r.name))
+	b.remove("Secret", clustersecret.RecordsSecretName(p.name))
 	records := []string{controlplanev1.InPlaceUpdateAnnotation, controlplanev1.RemediationInProgressAnnotation}
 	if encrypt.IsUnfinished(b.controlPlane) {
 		records = append(records, controlplanev1.EncryptionStepAnnotation, clusterv1.PausedAnnotation)
@@ -204,12 +206,12 @@ func (r *run) dropLostObjects() {
 		unstructured.RemoveNestedField(b.controlPlaneFields(), "metadata", "annotations", record)
 	}
 	unstructured.RemoveNestedField(b.controlPlaneFields(), "spec", "restore")
-	unstructured.RemoveNestedField(b.find(clusterv1.ClusterKind, r.name).Object, "spec", "paused")
+	unstructured.RemoveNestedField(b.find(clusterv1.ClusterKind, p.name).Object, "spec", "paused")
 }
 
 // releaseClaims records that the hosts may be erased while they have their current claims.
-func (r *run) releaseClaims(hosts []*host) (err error) {
-	b := r.blueprint
+func (p recoveryPlanner) releaseClaims(hosts []*host) (err error) {
+	b := p.blueprint
 	for _, h := range hosts {
 		object := named(b.hosts, h.name)
 		_, machine, _ := strings.Cut(h.report.Owner, "/")
@@ -219,12 +221,12 @@ func (r *run) releaseClaims(hosts []*host) (err error) {
 	return err
 }
 
-// releases reports whether an unfinished recovery may erase the host's current claim.
-func (b *blueprint) releases(h *host) bool {
-	object := named(b.hosts, h.name)
-	if object == nil || b.snapshot() == "" {
-		return false
+// firstHost returns the server whose own address is the endpoint, which no other server could serve, or else the preferred one.
+func (p recoveryPlanner) firstHost(preferred *host) *host {
+	for _, h := range p.hosts {
+		if h.server && existinghosts.HasAddress(named(p.blueprint.hosts, h.name), p.blueprint.cluster.Spec.ControlPlaneEndpoint.Host) {
+			return h
+		}
 	}
-	recorded := claim.Of(object)
-	return recorded.Phase == claim.Released && recorded.ID == h.report.Claim
+	return preferred
 }

@@ -1,7 +1,6 @@
 package up
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -10,21 +9,15 @@ import (
 	"iter"
 	"slices"
 
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/capk3s/capk3s/internal/snapshot"
 	"github.com/capk3s/capk3s/internal/snapshotbucket"
 	"github.com/capk3s/capk3s/internal/spec/encryption"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/k3s"
-	"github.com/capk3s/capk3s/pkg/token"
 	"github.com/capk3s/capk3s/plugin/internal/etcdsnapshot"
 )
-
-// sourceAnnotation is on the first KThreesSSHMachine of a recovery. It has the checksum of the backup from which the recovery was planned.
-const sourceAnnotation = "infrastructure.cluster.x-k8s.io/k3s-recovery-source"
 
 // canResumeRecovery reports whether the unfinished recovery of the same snapshot also has the inputs that the command line names.
 func (r *run) canResumeRecovery(ctx context.Context) (bool, error) {
@@ -54,9 +47,9 @@ func (r *run) canResumeRecoveryOfV090(ctx context.Context) (bool, error) {
 			return false, err
 		}
 	}
-	first, object := r.host(machine.Spec.Host), named(b.hosts, machine.Spec.Host)
+	first, object := r.hosts.find(machine.Spec.Host), named(b.hosts, machine.Spec.Host)
 	if first == nil && object != nil {
-		first, _ = r.hostOf(b, object)
+		first, _ = r.access.hostOf(b, object)
 	}
 	if first == nil {
 		return true, nil // The checks name the problem.
@@ -68,7 +61,7 @@ func (r *run) canResumeRecoveryOfV090(ctx context.Context) (bool, error) {
 
 // selectBackup reads the snapshot, and continues with the backup that fits it best.
 func (r *run) selectBackup(ctx context.Context) error {
-	b, err := r.findBackup(ctx)
+	b, err := r.snapshotReader().findBackup(ctx)
 	if err != nil {
 		return unchanged(err)
 	}
@@ -88,22 +81,22 @@ const (
 )
 
 // findBackup returns the first candidate of the highest suitability.
-func (r *run) findBackup(ctx context.Context) (*blueprint, error) {
+func (s snapshotReader) findBackup(ctx context.Context) (*blueprint, error) {
 	var readErr error
 	var best *blueprint
 	rank := wrongToken
-	for b, err := range r.candidates(ctx) {
+	for b, err := range s.candidates(ctx) {
 		if err != nil {
 			readErr = cmp.Or(readErr, err)
 			continue
 		}
 		if best == nil {
 			best = b
-			if err := r.openSnapshot(ctx, b); err != nil {
+			if err := s.openSnapshot(ctx, b); err != nil {
 				return nil, err
 			}
 		}
-		if found := r.source.suitabilityOf(ctx, b); found > rank {
+		if found := s.source.suitabilityOf(ctx, b); found > rank {
 			best, rank = b, found
 		}
 		if rank == exactMatch {
@@ -117,35 +110,35 @@ func (r *run) findBackup(ctx context.Context) (*blueprint, error) {
 		return nil, cmp.Or(readErr, errors.New("a recovery needs the cluster's backup: run the command in its directory, or name it with --backup"))
 	case rank == wrongToken:
 		return nil, errors.Join(fmt.Errorf("the snapshot was not saved with the token in %s. Use a backup of the same cluster, with no token rotation between "+
-			"it and the snapshot", cmp.Or(r.backupFile, "any backup in this directory")), readErr)
+			"it and the snapshot", cmp.Or(s.backupFile, "any backup in this directory")), readErr)
 	case rank == unverifiedToken:
 		return nil, fmt.Errorf("%s was written during a token rotation, or before the operator had verified its token. Use a different backup, with its own snapshot", best.file)
 	case rank == differentCAs:
-		r.progress.warn("the CAs were rotated between the snapshot and %s. If you have a backup from the time of the snapshot, use it instead", best.file)
+		s.progress.warn("the CAs were rotated between the snapshot and %s. If you have a backup from the time of the snapshot, use it instead", best.file)
 	}
 	return best, nil
 }
 
 // candidates yields the backup of --backup. Without that flag, it yields the snapshot's own backup, and then each file in the directory
 // that may be a backup of the cluster, newest first.
-func (r *run) candidates(ctx context.Context) iter.Seq2[*blueprint, error] {
+func (s snapshotReader) candidates(ctx context.Context) iter.Seq2[*blueprint, error] {
 	return func(yield func(*blueprint, error) bool) {
-		if r.backupFile != "" {
-			yield(r.readBackup(ctx, r.backupFile))
+		if s.backupFile != "" {
+			yield(s.readBackup(ctx, s.backupFile))
 			return
 		}
-		own, others, err := r.listBackups()
+		own, others, err := s.files.listBackups()
 		if err != nil {
 			yield(nil, err)
 			return
 		}
-		files := slices.Concat(own, others)
-		slices.SortStableFunc(files, newerFirst)
-		if beside := backupBeside(r.source.file); beside != "" {
-			files = slices.Insert(files, 0, beside)
+		all := slices.Concat(own, others)
+		slices.SortStableFunc(all, newerFirst)
+		if beside := backupBeside(s.source.file); beside != "" {
+			all = slices.Insert(all, 0, beside)
 		}
-		for _, file := range files {
-			if ctx.Err() != nil || !yield(r.readBackupWith(ctx, file, io.Discard)) {
+		for _, file := range all {
+			if ctx.Err() != nil || !yield(s.files.readBackupWith(ctx, file, io.Discard)) {
 				return
 			}
 		}
@@ -153,19 +146,19 @@ func (r *run) candidates(ctx context.Context) iter.Seq2[*blueprint, error] {
 }
 
 // openSnapshot reads the snapshot. For one in the bucket, it uses the settings in a backup.
-func (r *run) openSnapshot(ctx context.Context, b *blueprint) error {
-	if r.source.file != "" {
-		return r.openSnapshotFile(ctx)
+func (s snapshotReader) openSnapshot(ctx context.Context, b *blueprint) error {
+	if s.source.file != "" {
+		return s.openSnapshotFile(ctx)
 	}
-	name := r.source.onHost
+	name := s.source.onHost
 	b.findSnapshotFolder()
 	folders, err := snapshot.Folders(ctx, b.store(), b.controlPlane)
 	if err != nil || len(folders) == 0 {
 		return cmp.Or(err, fmt.Errorf("there is no file %s, and the cluster has no bucket", name))
 	}
-	r.progress.say(r.name, "Checking the snapshot in the bucket")
+	s.progress.say(s.name, "Checking the snapshot in the bucket")
 	var bucket k3s.SnapshotBucket
-	file, err := r.temporaryFile(func(to io.Writer) (err error) {
+	file, err := s.files.temporaryFile(func(to io.Writer) (err error) {
 		for _, bucket = range folders {
 			if err = snapshotbucket.Download(ctx, bucket, name, to); !errors.Is(err, snapshotbucket.ErrNotInBucket) {
 				break
@@ -177,10 +170,10 @@ func (r *run) openSnapshot(ctx context.Context, b *blueprint) error {
 	case errors.Is(err, snapshotbucket.ErrNotInBucket):
 		return fmt.Errorf("there is no file %s, and no snapshot %s. If its upload has failed, copy the file from the server's disk", name, folders[0].Location(name))
 	case err != nil:
-		r.progress.warn("the snapshot cannot be checked in advance, because this computer cannot download it: %v", err)
+		s.progress.warn("the snapshot cannot be checked in advance, because this computer cannot download it: %v", err)
 		return ctx.Err()
 	}
-	if err := r.readSnapshot(file); err != nil {
+	if err := s.readSnapshot(file); err != nil {
 		return fmt.Errorf("%s is not a complete etcd snapshot: %w", bucket.Location(name), err)
 	}
 	return nil
@@ -212,71 +205,57 @@ func (s snapshotSource) suitabilityOf(ctx context.Context, b *blueprint) suitabi
 	return exactMatch
 }
 
-func (b *blueprint) hasCA(purpose certs.Purpose, bundle []byte) bool {
-	return bytes.Equal(bytes.TrimSpace(b.data(purpose.SecretName(b.cluster.Name), corev1.TLSCertKey)), bytes.TrimSpace(bundle))
-}
-
-// hasVerifiedToken reports whether a server's bootstrap data may have the backup's token.
-func (b *blueprint) hasVerifiedToken(ctx context.Context) bool {
-	store, cluster := b.store(), client.ObjectKeyFromObject(b.cluster)
-	serverCA, err := certs.LookupPair(ctx, store, cluster, certs.ServerCA)
-	if err == nil {
-		_, err = token.Lookup(ctx, store, cluster, serverCA)
-	}
-	return err == nil
-}
-
 // adoptVersion sets the servers' version to that of --version, or else to the newest that the cluster is known to have run.
-func (r *run) adoptVersion() error {
-	b := r.blueprint
-	saved := r.snapshotVersion()
+func (p recoveryPlanner) adoptVersion() error {
+	b := p.blueprint
+	saved := p.snapshotVersion()
 	known := []string{saved, b.controlPlane.Spec.Version}
-	for _, h := range r.hosts {
+	for _, h := range p.hosts {
 		// A worker reports its own version, and must not make the servers skip a minor version.
 		isPlausible := h.server || saved != "" || !k3s.SkipsMinor(b.controlPlane.Spec.Version, h.Version)
-		if isPlausible && (saved == "" || b.keepsWorker(h)) {
+		if isPlausible && (saved == "" || h.staysWorkerIn(b)) {
 			known = append(known, h.Version)
 		}
 	}
-	version := cmp.Or(r.version, etcdsnapshot.Newest(known...))
+	version := cmp.Or(p.version, etcdsnapshot.Newest(known...))
 	if _, err := k3s.ParseVersion(version); err != nil {
 		return fmt.Errorf("--version is invalid: %w", err)
 	}
 	switch {
 	case saved == "":
-		r.progress.warn("the K3s version that saved the snapshot is unknown, and the recovery installs %s. An older version cannot read a "+
+		p.progress.warn("the K3s version that saved the snapshot is unknown, and the recovery installs %s. An older version cannot read a "+
 			"newer snapshot. If the cluster ran a newer one, name it with --version", version)
 	case k3s.Compare(saved, version) > 0:
 		return fmt.Errorf("the snapshot was saved by K3s %s, and an older version cannot read it: remove --version", saved)
 	case k3s.SkipsMinor(saved, version):
 		return fmt.Errorf("the snapshot was saved by K3s %s, and %s would skip a minor version: add --version %[1]s, and upgrade afterwards", saved, version)
 	}
-	if err := r.checkWorkersAgainst(version); err != nil || version == b.controlPlane.Spec.Version {
+	if err := p.checkWorkersAgainst(version); err != nil || version == b.controlPlane.Spec.Version {
 		return err
 	}
-	r.progress.say(r.name, "The servers get K3s %s instead of the backup's %s. For the workers, run clusterctl k3s upgrade afterwards", version, b.controlPlane.Spec.Version)
+	p.progress.say(p.name, "The servers get K3s %s instead of the backup's %s. For the workers, run clusterctl k3s upgrade afterwards", version, b.controlPlane.Spec.Version)
 	return errors.Join(unstructured.SetNestedField(b.controlPlaneFields(), version, "spec", "version"), b.reload())
 }
 
 // snapshotVersion returns "" if the version that saved the snapshot is unknown.
-func (r *run) snapshotVersion() string {
-	if r.source.content != nil {
-		return r.source.content.Version
+func (p recoveryPlanner) snapshotVersion() string {
+	if p.source.content != nil {
+		return p.source.content.Version
 	}
-	recorded, _ := snapshot.RecordOf(r.blueprint.controlPlane) // Without a record, the version is unknown.
-	if known := snapshot.Find(recorded, r.source.onHost); known != nil {
+	recorded, _ := snapshot.RecordOf(p.blueprint.controlPlane) // Without a record, the version is unknown.
+	if known := snapshot.Find(recorded, p.source.onHost); known != nil {
 		return known.Version
 	}
 	return ""
 }
 
 // checkWorkersAgainst returns an error if a worker would run a newer minor version than the servers, which Kubernetes does not support.
-func (r *run) checkWorkersAgainst(version string) error {
-	b := r.blueprint
-	for _, h := range r.hosts {
+func (p recoveryPlanner) checkWorkersAgainst(version string) error {
+	b := p.blueprint
+	for _, h := range p.hosts {
 		var workers string
 		switch {
-		case b.keepsWorker(h):
+		case h.staysWorkerIn(b):
 			workers = h.Version
 		case !h.server && b.workers != nil:
 			workers = b.workers.Spec.Template.Spec.Version
@@ -290,8 +269,8 @@ func (r *run) checkWorkersAgainst(version string) error {
 
 // adoptEncryption gives the servers the snapshot's setting for secrets encryption. Without it, they could not read an encrypted snapshot.
 // With it and an unencrypted snapshot, each server would generate a key of its own.
-func (r *run) adoptEncryption(ctx context.Context) error {
-	b := r.blueprint
+func (p recoveryPlanner) adoptEncryption(ctx context.Context) error {
+	b := p.blueprint
 	// The first server is rendered from the spec alone.
 	if record, _ := encryption.RecordOf(b.controlPlane); record.Enabled && encryption.Setting(b.serverSpec()) == nil {
 		if err := b.setServerConfig("secretsEncryption", true); err != nil {
@@ -299,13 +278,13 @@ func (r *run) adoptEncryption(ctx context.Context) error {
 		}
 	}
 	enabled := encryption.Enabled(b.serverSpec())
-	if r.source.content == nil {
-		if enabled && r.source.savedAt().Before(writtenAt(b.file)) {
+	if p.source.content == nil {
+		if enabled && p.source.savedAt().Before(writtenAt(b.file)) {
 			return fmt.Errorf("the snapshot may be older than the secrets encryption in %s. Download the snapshot and name that file, or name an older backup with --backup", b.file)
 		}
 		return nil
 	}
-	files := r.source.content.Open(b.serverToken(ctx))
+	files := p.source.content.Open(b.serverToken(ctx))
 	if files.Encrypted == enabled {
 		return nil
 	}
@@ -313,7 +292,7 @@ func (r *run) adoptEncryption(ctx context.Context) error {
 	if encryption.Enabled(b.serverSpec()) != files.Encrypted {
 		return fmt.Errorf("the snapshot and a drop-in file in %s differ in secrets-encryption: name a backup from the time of the snapshot with --backup", b.file)
 	}
-	r.progress.say(r.name, "The servers get secretsEncryption: %t from the snapshot, although the backup differs. Change it in your own manifests too", files.Encrypted)
+	p.progress.say(p.name, "The servers get secretsEncryption: %t from the snapshot, although the backup differs. Change it in your own manifests too", files.Encrypted)
 	err := b.setServerConfig("secretsEncryption", files.Encrypted)
 	if files.Secretbox {
 		err = errors.Join(err, b.setServerConfig("secretsEncryptionProvider", "secretbox"))

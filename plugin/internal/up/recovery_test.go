@@ -111,10 +111,10 @@ func TestUp_RecoversOnlyWithConsentAndErasesNothingFirst(t *testing.T) {
 		maps.DeleteFunc(all[0], func(path, _ string) bool { return strings.Contains(path, copiedSnapshot) })
 		return all
 	}
-	files := withoutSnapshots()
-	assert.NotContains(t, files[0], recoveryDropIn)
+	onHosts := withoutSnapshots()
+	assert.NotContains(t, onHosts[0], recoveryDropIn)
 	assert.Contains(t, s.up(recovery), "already recovered")
-	assert.Equal(t, files, withoutSnapshots())
+	assert.Equal(t, onHosts, withoutSnapshots())
 }
 
 func TestUp_RepeatsARecoveryOnTheHostOfTheEarlierAttempt(t *testing.T) {

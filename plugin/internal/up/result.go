@@ -63,12 +63,3 @@ func (r *result) Text(to io.Writer) error {
 	}
 	return w.Flush()
 }
-
-// apiAccess is what kubectl needs beside the kubeconfig.
-type apiAccess struct {
-	// Tunnel is a command that must keep running, or empty.
-	Tunnel string `json:"tunnel,omitempty"`
-
-	// Environment has the assignments that precede kubectl in a shell.
-	Environment string `json:"environment"`
-}

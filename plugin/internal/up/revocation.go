@@ -5,12 +5,10 @@ import (
 	"errors"
 	"slices"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
-	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/plugin/internal/output"
 )
 
@@ -32,7 +30,7 @@ type revocation struct {
 }
 
 // staleKeys returns the recorded keys that the cluster in a backup no longer uses.
-func (b *blueprint) staleKeys(recorded *authorizations) (due []revocation) {
+func staleKeys(b *blueprint, recorded *authorizations) (due []revocation) {
 	for _, login := range recorded.logins() {
 		stale := revocation{authorization: login, keys: recorded.keysOn(login.spec()), hasLeft: true}
 		for _, object := range b.hosts {
@@ -51,31 +49,30 @@ func (b *blueprint) staleKeys(recorded *authorizations) (due []revocation) {
 	return due
 }
 
-func (b *blueprint) usesKeyOn(object *infrav1.KThreesSSHHost, key string) bool {
-	current := publicKeyOf(b.data(object.Spec.SecretName, infrav1.PrivateKeyKey))
-	stored := named(b.secrets, b.keySecretName())
-	isNext := stored != nil && metav1.HasAnnotation(stored.ObjectMeta, replacingAnnotation) && key == b.publicKey()
-	// Without a usable Secret, it is unknown which key the host needs.
-	return key == current || isNext || current == ""
+// revoker removes the SSH keys that a cluster no longer uses from its hosts, and from those that have left.
+type revoker struct {
+	name string
+	// written is the backup that the command has just written, and live is the cluster's state at that time.
+	written *blueprint
+	live    *liveCluster
+	// namesHosts is false for a plain backup, which may run without the user's own key.
+	namesHosts     bool
+	authorizations *authorizations
+	reservations   *reservations
+	access         *accessClient
+	progress       *progress
 }
 
 // revokeStaleKeys follows a backup, so the newest backup always has a key that works. It only warns of a host that it cannot change.
-func (r *run) revokeStaleKeys(ctx context.Context) error {
-	// A recovery from a different directory has not replaced the snapshot's objects yet.
-	if metav1.HasAnnotation(r.live.Cluster.ObjectMeta, recoveringAnnotation) {
-		return nil
-	}
-	if err := r.openAuthorizations(ctx); err != nil {
-		return err
-	}
+func (r revoker) revokeStaleKeys(ctx context.Context) error {
 	for _, object := range r.written.ownHosts() {
 		r.authorizations.follow(object, r.written.data(object.Spec.SecretName, infrav1.KnownHostsKey))
 	}
 	r.authorizations.addHostsOf(r.written)
 	// A backup from cron has only the cluster's key, and must not repeat a refused login every night.
-	due := slices.DeleteFunc(r.written.staleKeys(r.authorizations), func(stale revocation) bool {
+	due := slices.DeleteFunc(staleKeys(r.written, r.authorizations), func(stale revocation) bool {
 		isGone := r.authorizations.hasState(stale.spec(), gone)
-		wouldBeRefused := r.authorizations.hasState(stale.spec(), revoked) && !r.namesHosts()
+		wouldBeRefused := r.authorizations.hasState(stale.spec(), revoked) && !r.namesHosts
 		return isGone || wouldBeRefused
 	})
 	if err := r.authorizations.save(); err != nil {
@@ -104,9 +101,9 @@ func (r *run) revokeStaleKeys(ctx context.Context) error {
 	return errors.Join(r.authorizations.save(), ctx.Err())
 }
 
-func (r *run) revoke(ctx context.Context, stale revocation) error {
+func (r revoker) revoke(ctx context.Context, stale revocation) error {
 	b := r.written
-	h, err := r.hostFor(b, stale.authorization)
+	h, err := r.access.hostFor(b, stale.authorization)
 	if err != nil {
 		return err
 	}
@@ -120,11 +117,11 @@ func (r *run) revoke(ctx context.Context, stale revocation) error {
 	if machine := b.machineWith(h.report.Claim); machine != nil && named(b.hosts, machine.Spec.Host) == nil {
 		return errHasMachine
 	}
-	if !slices.ContainsFunc(r.reserved, func(other *host) bool { return other.report.HostName == h.report.HostName }) {
-		if err := h.perform(ctx, hostops.Reserve(r.token(), r.name)); err != nil {
+	if !r.reservations.covers(h) {
+		if err := h.perform(ctx, hostops.Reserve(r.reservations.token, r.name)); err != nil {
 			return err
 		}
-		defer r.endReservation(h)
+		defer r.reservations.endReservation(h)
 	}
 	if current := r.currentObjectOf(h); current != nil {
 		// The host has a new address or a new name, and its other entries cover its key.
@@ -137,7 +134,7 @@ func (r *run) revoke(ctx context.Context, stale revocation) error {
 	if stale.hasLeft {
 		operation = b.leave
 	}
-	keepsData := stale.hasLeft && (h.belongsTo(b) || b.isAttemptOn(h))
+	keepsData := stale.hasLeft && (h.belongsTo(b) || h.hasAttemptOf(b))
 	removed, err := h.changeKeys(ctx, operation, stale.keys...)
 	switch {
 	case err != nil:
@@ -153,12 +150,8 @@ func (r *run) revoke(ctx context.Context, stale revocation) error {
 	return nil
 }
 
-func (b *blueprint) leave(login hostops.Login, keys ...string) (bool, *refusal.Error) {
-	return hostops.LeaveCluster(login, b.id(), keys...)
-}
-
 // currentObjectOf returns the object under which the cluster still has an inspected host, or nil.
-func (r *run) currentObjectOf(h *host) *infrav1.KThreesSSHHost {
+func (r revoker) currentObjectOf(h *host) *infrav1.KThreesSSHHost {
 	b := r.written
 	if machine := b.machineWith(h.report.Claim); machine != nil {
 		return named(b.hosts, machine.Spec.Host)

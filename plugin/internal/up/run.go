@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"io"
 	"slices"
 
@@ -32,9 +31,6 @@ type run struct {
 	// source is the snapshot of --snapshot, or the zero value.
 	source snapshotSource
 
-	// attempts has the backups of the recoveries that a cancellation undoes, newest first.
-	attempts []*blueprint
-
 	// client is set once the cluster has a kubeconfig.
 	client *target.Management
 
@@ -61,7 +57,7 @@ type run struct {
 // up runs the phases of the mode. With --dry-run, it prints them, runs only the checks, and writes a new cluster's manifest.
 func (r *run) up(ctx context.Context, manifest io.Writer) error {
 	if !r.dryRun {
-		if err := r.lockFiles(); err != nil {
+		if err := r.files.lockFiles(); err != nil {
 			return err
 		}
 	}
@@ -83,7 +79,7 @@ func (r *run) up(ctx context.Context, manifest io.Writer) error {
 		}
 	}
 	if done, isResult := r.outcome.(*result); isResult {
-		done.Access = r.describeAccess()
+		done.Access = r.access.describeAccess()
 	}
 	// The checks choose the hosts' addresses. After a failed check, the user may need the manifest to correct it.
 	if r.dryRun && r.mode == creation && ctx.Err() == nil {
@@ -101,25 +97,17 @@ func (r *run) planCreation(ctx context.Context) error {
 	if err != nil {
 		return unchanged(err)
 	}
-	if err := r.addSSHSecrets(); err != nil {
+	if err := addSSHSecrets(b, r.newest, r.hosts); err != nil {
 		return unchanged(err)
 	}
 	return unchanged(b.addFirstServer(ctx, firstServer{host: cmp.Or(r.endpointOwner, r.hosts[0].name)}, record))
-}
-
-// unchanged says that an error came before the first change. It returns nil for nil.
-func unchanged(err error) error {
-	if err == nil {
-		return nil
-	}
-	return fmt.Errorf("nothing was changed: %w", err)
 }
 
 // writeKeys writes the unfinished backup that the following phases carry out.
 func (r *run) writeKeys(ctx context.Context) error {
 	b := r.blueprint
 	b.sort()
-	file, err := r.nextBackup()
+	file, err := r.files.nextBackup()
 	if err != nil {
 		return err
 	}

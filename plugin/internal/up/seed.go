@@ -210,3 +210,20 @@ func (b *blueprint) kubeconfig(ctx context.Context) ([]byte, error) {
 	err = store.Get(ctx, client.ObjectKeyFromObject(secret), secret)
 	return secret.Data[dataKey], err
 }
+
+// sourceAnnotation is on the first KThreesSSHMachine of a recovery. It has the checksum of the backup from which the recovery was planned.
+const sourceAnnotation = "infrastructure.cluster.x-k8s.io/k3s-recovery-source"
+
+const (
+	recoveryTaint  = "infrastructure.cluster.x-k8s.io/k3s-recovering"
+	recoveryDropIn = "/etc/rancher/k3s/config.yaml.d/zz-recovery.yaml"
+
+	// recoveringAnnotation marks the Cluster of the snapshot, which stays paused until the backup's objects are restored.
+	recoveringAnnotation = recoveryTaint
+)
+
+func withRecoveryTaint(config *bootstrapv1.KThreesConfig) *bootstrapv1.KThreesConfig {
+	config = config.DeepCopy()
+	config.Spec.Files = append(config.Spec.Files, bootstrapv1.File{Path: recoveryDropIn, Content: "node-taint+:\n- " + recoveryTaint + "=true:NoSchedule\n"})
+	return config
+}

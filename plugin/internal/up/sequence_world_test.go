@@ -360,7 +360,7 @@ func (w *world) checkNewestFiles(u *user) {
 	}
 }
 
-func (u *user) newestSnapshot() string { return u.session().newestSnapshot() }
+func (u *user) newestSnapshot() string { return u.clusterFiles().newestSnapshot() }
 
 func (u *user) liveHosts() []infrav1.KThreesSSHHost {
 	hosts := &infrav1.KThreesSSHHostList{}

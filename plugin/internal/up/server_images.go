@@ -26,25 +26,25 @@ type serverPool struct {
 }
 
 // readServerPool reads the live hosts, because kubectl can have added one since the backup.
-func (r *run) readServerPool(ctx context.Context) (serverPool, error) {
-	pool, hosts, nodes := serverPool{named: r.namedServers()}, &infrav1.KThreesSSHHostList{}, &corev1.NodeList{}
-	if err := r.client.List(ctx, hosts, client.InNamespace(r.blueprint.cluster.Namespace)); ignoreAbsent(err) != nil {
+func (in installer) readServerPool(ctx context.Context) (serverPool, error) {
+	pool, hosts, nodes := serverPool{named: in.hosts.servers()}, &infrav1.KThreesSSHHostList{}, &corev1.NodeList{}
+	if err := in.client.List(ctx, hosts, client.InNamespace(in.blueprint.cluster.Namespace)); ignoreAbsent(err) != nil {
 		return pool, err
 	}
 	for i := range hosts.Items {
 		object := &hosts.Items[i]
 		hasLeft := !object.DeletionTimestamp.IsZero() && object.Status.State != infrav1.HostClaimed
-		if object.Spec.Pool != r.blueprint.serverPool() || r.host(object.Name) != nil || hasLeft {
+		if object.Spec.Pool != in.blueprint.serverPool() || in.hosts.find(object.Name) != nil || hasLeft {
 			continue
 		}
 		secret := &corev1.Secret{}
-		if err := r.client.Get(ctx, client.ObjectKey{Namespace: object.Namespace, Name: object.Spec.SecretName}, secret); client.IgnoreNotFound(err) != nil {
+		if err := in.client.Get(ctx, client.ObjectKey{Namespace: object.Namespace, Name: object.Spec.SecretName}, secret); client.IgnoreNotFound(err) != nil {
 			return pool, err
 		}
 		pool.unnamed = append(pool.unnamed, object)
 		pool.secrets = append(pool.secrets, secret)
 	}
-	err := r.client.List(ctx, nodes, client.HasLabels{serverLabel})
+	err := in.client.List(ctx, nodes, client.HasLabels{serverLabel})
 	isReady := func(c corev1.NodeCondition) bool {
 		return c.Type == corev1.NodeReady && c.Status == corev1.ConditionTrue
 	}
@@ -58,44 +58,44 @@ func (r *run) readServerPool(ctx context.Context) (serverPool, error) {
 
 // selectImage returns the image for the K3s providers that are missing, damaged or outdated. It has only a version for a release. It is
 // the zero value if all of them stay as they are. An upgrade that is not possible is a warning, and such a repair is an error.
-func (r *run) selectImage(ctx context.Context, found installation, servers serverPool) (none existinghosts.Build, _ error) {
+func (in installer) selectImage(ctx context.Context, found installation, servers serverPool) (none existinghosts.Build, _ error) {
 	newest := found.newest()
 	repairs := slices.ContainsFunc(k3sProviders, found.needsRepair)
 	switch {
-	case !repairs && (isRelease(newest.Version) || !r.usesBuild()):
+	case !repairs && (isRelease(newest.Version) || !in.source.usesBuild()):
 		return none, nil
 	case isRelease(newest.Version):
 		return newest, nil
-	case !r.usesBuild() && newest != none:
+	case !in.source.usesBuild() && newest != none:
 		return none, errors.New("a K3s provider must be reinstalled, and the providers come from a checkout. Run make up there, and use its out/bin/clusterctl")
-	case !r.usesBuild():
-		return existinghosts.Build{Version: r.release}, r.checkTools(ctx)
+	case !in.source.usesBuild():
+		return existinghosts.Build{Version: in.source.release}, in.source.checkTools(ctx)
 	}
-	tag, err := r.buildTag()
+	tag, err := in.source.buildTag()
 	if err != nil {
 		return none, err
 	}
 	build := existinghosts.ParseBuild(tag)
 	if build.Compare(newest) < 0 {
-		return none, r.keepNewerBuild(ctx, newest, repairs, servers)
+		return none, in.keepNewerBuild(ctx, newest, repairs, servers)
 	}
 	upgrades := slices.ContainsFunc(k3sProviders, func(provider string) bool { return found.isOutdated(provider, build) })
 	if !repairs && !upgrades {
 		return none, nil
 	}
-	switch lack := r.checkUnnamedServers(ctx, servers, tag, repairs); {
+	switch lack := in.checkUnnamedServers(ctx, servers, tag, repairs); {
 	case lack == nil:
 		return build, nil
 	case repairs:
 		return none, fmt.Errorf("a K3s provider must be reinstalled, but %w", lack)
 	default:
-		r.progress.warn("the K3s providers were not upgraded, because %v", lack)
+		in.progress.warn("the K3s providers were not upgraded, because %v", lack)
 		return none, ctx.Err()
 	}
 }
 
 // keepNewerBuild returns an error if the command cannot continue without a downgrade.
-func (r *run) keepNewerBuild(ctx context.Context, newest existinghosts.Build, repairs bool, servers serverPool) error {
+func (in installer) keepNewerBuild(ctx context.Context, newest existinghosts.Build, repairs bool, servers serverPool) error {
 	const advice = "Update the checkout, run make up, and run this command again"
 	state := fmt.Sprintf("the K3s providers have the build %s, which is newer than this one", strings.TrimSuffix(newest.Tag(), "-"))
 	if repairs {
@@ -107,15 +107,13 @@ func (r *run) keepNewerBuild(ctx context.Context, newest existinghosts.Build, re
 			lacking = append(lacking, servers.named[i].name)
 		}
 	}
-	_, first := r.first()
-	recovers := r.mode == recovery || r.mode == resumedRecovery
 	switch {
-	case recovers && slices.Contains(lacking, first.name):
-		return fmt.Errorf("%s, and host %s lacks that image. %s", state, first.name, advice)
+	case in.restored != nil && slices.Contains(lacking, in.restored.name):
+		return fmt.Errorf("%s, and host %s lacks that image. %s", state, in.restored.name, advice)
 	case len(lacking) > 0:
-		r.progress.warn("%s. They keep it, and cannot run on %s. %s", state, strings.Join(lacking, ", "), advice)
+		in.progress.warn("%s. They keep it, and cannot run on %s. %s", state, strings.Join(lacking, ", "), advice)
 	default:
-		r.progress.warn("%s. They keep it", state)
+		in.progress.warn("%s. They keep it", state)
 	}
 	return ctx.Err()
 }
@@ -133,14 +131,14 @@ func (h *host) checkImage(ctx context.Context, tag string) error {
 
 // checkUnnamedServers returns an error unless the servers that the command does not name have a build. A repair ignores an unreachable
 // host without a ready Node, because only the providers can remove such a server.
-func (r *run) checkUnnamedServers(ctx context.Context, servers serverPool, tag string, repairs bool) error {
-	live := *r.blueprint
+func (in installer) checkUnnamedServers(ctx context.Context, servers serverPool, tag string, repairs bool) error {
+	live := *in.blueprint
 	live.secrets = servers.secrets
 	live.hosts = nil
 	var hosts []*host
 	failures := map[string]error{}
 	for _, object := range servers.unnamed {
-		h, err := r.hostOf(&live, object)
+		h, err := in.access.hostOf(&live, object)
 		if failures[object.Name] = err; err == nil {
 			hosts = append(hosts, h)
 		}
@@ -168,5 +166,5 @@ func (r *run) checkUnnamedServers(ctx context.Context, servers serverPool, tag s
 	if len(problems) == 0 {
 		return nil
 	}
-	return fmt.Errorf("%s. %sTo copy the image, run: %s", strings.Join(problems, ", and "), ifLost, r.commandWithHosts(&live))
+	return fmt.Errorf("%s. %sTo copy the image, run: %s", strings.Join(problems, ", and "), ifLost, live.commandWithHosts())
 }

@@ -16,6 +16,7 @@ import (
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
+	"github.com/capk3s/capk3s/plugin/internal/command/backup"
 )
 
 // dial connects to an address in the site's network.
@@ -87,17 +88,17 @@ func (s *site) scale(servers, workers int) {
 	require.NoError(s.t, mergePatch(s.t.Context(), env.Client, deployment, `{"spec":{"replicas":%d}}`, workers))
 }
 
-// session returns one that can read and write the site's backups.
-func (s *site) session() *session {
-	own, cmd := &session{name: "lab", systems: s.systems()}, &cobra.Command{}
-	own.addFlags(cmd)
+// clusterFiles returns the directory that reads and writes the site's backups.
+func (s *site) clusterFiles() *directory {
+	own, cmd := &directory{name: "lab", path: s.directory, vault: &backup.Vault{}}, &cobra.Command{}
+	own.vault.AddFlags(cmd)
 	require.NoError(s.t, cmd.Flags().Set("identity", s.path("key.txt")))
 	require.NoError(s.t, own.vault.Load(nil))
 	return own
 }
 
 func (s *site) readBackup(file string) *blueprint {
-	b, err := s.session().readBackupWith(s.t.Context(), file, io.Discard)
+	b, err := s.clusterFiles().readBackupWith(s.t.Context(), file, io.Discard)
 	require.NoError(s.t, err)
 	return b
 }

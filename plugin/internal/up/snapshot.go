@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"path/filepath"
 	"strconv"
 	"strings"
 	"time"
@@ -76,26 +75,36 @@ func (s snapshotSource) savedAt() time.Time {
 	return time.Unix(seconds, 0)
 }
 
+// snapshotReader reads the snapshot of a recovery into source, and finds its backup.
+type snapshotReader struct {
+	// backupFile is the value of --backup, which readBackup reads.
+	name, backupFile string
+	source           *snapshotSource
+	readBackup       func(ctx context.Context, file string) (*blueprint, error)
+	files            *directory
+	progress         *progress
+}
+
 // openSnapshotFile decrypts, unpacks and reads the file of --snapshot, unless that is done.
-func (r *run) openSnapshotFile(ctx context.Context) (err error) {
-	file := r.source.file
-	if r.source.content != nil {
+func (s snapshotReader) openSnapshotFile(ctx context.Context) (err error) {
+	file := s.source.file
+	if s.source.content != nil {
 		return nil
 	}
-	if r.source.encrypted {
-		file, err = r.temporaryFile(func(to io.Writer) error { return r.vault.Decrypt(ctx, r.source.file, to, r.progress) })
+	if s.source.encrypted {
+		file, err = s.files.temporaryFile(func(to io.Writer) error { return s.files.vault.Decrypt(ctx, s.source.file, to, s.progress) })
 		if err != nil {
 			return err
 		}
 	}
-	if err := r.readSnapshot(file); err != nil {
-		return fmt.Errorf("%s is not a complete etcd snapshot: %w. Name a file such as %s-TIME%s, or copy the snapshot again", r.source.file, err, r.name, snapshotSuffix)
+	if err := s.readSnapshot(file); err != nil {
+		return fmt.Errorf("%s is not a complete etcd snapshot: %w. Name a file such as %s-TIME%s, or copy the snapshot again", s.source.file, err, s.name, snapshotSuffix)
 	}
 	return nil
 }
 
-func (r *run) readSnapshot(name string) (err error) {
-	if name, err = r.unpack(name); err != nil {
+func (s snapshotReader) readSnapshot(name string) (err error) {
+	if name, err = s.unpack(name); err != nil {
 		return err
 	}
 	file, err := os.Open(name)
@@ -103,16 +112,16 @@ func (r *run) readSnapshot(name string) (err error) {
 		return err
 	}
 	defer file.Close()
-	if r.source.size, err = etcdsnapshot.Verify(file); err != nil {
+	if s.source.size, err = etcdsnapshot.Verify(file); err != nil {
 		return err
 	}
-	r.source.database = name
-	r.source.content, err = etcdsnapshot.Read(name)
+	s.source.database = name
+	s.source.content, err = etcdsnapshot.Read(name)
 	return err
 }
 
 // unpack returns the content of a compressed snapshot as a temporary file, and any other file as it is.
-func (r *run) unpack(name string) (string, error) {
+func (s snapshotReader) unpack(name string) (string, error) {
 	archive, err := zip.OpenReader(name)
 	if err != nil {
 		return name, nil //nolint:nilerr // The file is not compressed.
@@ -126,39 +135,21 @@ func (r *run) unpack(name string) (string, error) {
 		return "", err
 	}
 	defer content.Close()
-	return r.temporaryFile(func(to io.Writer) error {
+	return s.files.temporaryFile(func(to io.Writer) error {
 		_, err := io.Copy(to, content)
 		return err
 	})
 }
 
-// temporaryFile returns a private file that is deleted when the command ends. etcd's database cannot be read as a stream.
-func (s *session) temporaryFile(write func(io.Writer) error) (_ string, err error) {
-	if s.temporary == "" {
-		if s.temporary, err = os.MkdirTemp("", "clusterctl-k3s-"); err != nil {
-			return "", err
-		}
-	}
-	file, err := os.CreateTemp(s.temporary, "snapshot-")
-	if err != nil {
-		return "", err
-	}
-	err = errors.Join(write(file), file.Close())
-	if failed, found := errors.AsType[*os.PathError](err); found && filepath.Dir(failed.Path) == s.temporary {
-		err = fmt.Errorf("%w. Set TMPDIR to a directory with room for the snapshot", err)
-	}
-	return file.Name(), err
-}
-
 // copySnapshot copies a local snapshot to the first host. K3s downloads one in the bucket itself.
 func (r *run) copySnapshot(ctx context.Context) error {
-	machine, first := r.first()
+	machine, first := r.hosts.first(r.blueprint)
 	if r.source.file == "" || first.report.Claim == machine.Spec.ProviderID {
 		return nil
 	}
 	file := r.source.file
 	if r.source.encrypted {
-		if err := r.openSnapshotFile(ctx); err != nil {
+		if err := r.snapshotReader().openSnapshotFile(ctx); err != nil {
 			return err
 		}
 		file = r.source.database

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -16,29 +15,19 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts/claim"
+	"github.com/capk3s/capk3s/plugin/internal/target"
 )
 
 // A snapshot contains the providers, and the cluster's objects as they were. No provider may act on those. The restored server therefore
 // registers with a taint, and K3s is stopped on the workers, so that no Node can run a provider until the objects are deleted. The taint
 // is removed last, and tells a later call whether that has happened.
 
-const (
-	recoveryTaint  = "infrastructure.cluster.x-k8s.io/k3s-recovering"
-	recoveryDropIn = "/etc/rancher/k3s/config.yaml.d/zz-recovery.yaml"
-
-	// recoveringAnnotation marks the Cluster of the snapshot, which stays paused until the backup's objects are restored.
-	recoveringAnnotation = recoveryTaint
-)
-
-func withRecoveryTaint(config *bootstrapv1.KThreesConfig) *bootstrapv1.KThreesConfig {
-	config = config.DeepCopy()
-	config.Spec.Files = append(config.Spec.Files, bootstrapv1.File{Path: recoveryDropIn, Content: "node-taint+:\n- " + recoveryTaint + "=true:NoSchedule\n"})
-	return config
-}
+// These mark a recovery until the stale objects of its snapshot are deleted.
 
 // removeStaleObjects deletes the snapshot's copy of the cluster, and then lets Pods run again.
 func (r *run) removeStaleObjects(ctx context.Context) error {
-	machine, first := r.first()
+	machine, first := r.hosts.first(r.blueprint)
+	stale := staleObjects{name: r.name, blueprint: r.blueprint, client: r.client}
 	isTaint := func(taint corev1.Taint) bool { return taint.Key == recoveryTaint }
 	err := r.await(ctx, "Deleting the stale objects of the snapshot", func() error {
 		node := &corev1.Node{}
@@ -48,10 +37,10 @@ func (r *run) removeStaleObjects(ctx context.Context) error {
 		}
 		for _, step := range []func() error{
 			func() error { return setBypass(ctx, r.client, true, isProviders) },
-			func() error { return r.deleteClusterObjects(ctx, r.blueprint.cluster.Namespace) },
-			func() error { return r.deleteMovedCluster(ctx) },
+			func() error { return stale.deleteClusterObjects(ctx, r.blueprint.cluster.Namespace) },
+			func() error { return stale.deleteMovedCluster(ctx) },
 			func() error { return setBypass(ctx, r.client, false, isProviders) },
-			func() error { return r.deleteStaleNodes(ctx) },
+			func() error { return stale.deleteStaleNodes(ctx) },
 			func() error { return r.client.Get(ctx, key, node) },
 		} {
 			if err := step(); err != nil {
@@ -68,7 +57,7 @@ func (r *run) removeStaleObjects(ctx context.Context) error {
 		switch {
 		case h == first:
 			err = h.shell().EndRecovery(ctx, recoveryDropIn)
-		case r.blueprint.keepsWorker(h):
+		case h.staysWorkerIn(r.blueprint):
 			r.progress.say(h.name, "Starting K3s")
 			err = h.shell().StartK3s(ctx, h.report.Claim)
 		}
@@ -76,27 +65,34 @@ func (r *run) removeStaleObjects(ctx context.Context) error {
 	})
 }
 
+// staleObjects deletes the objects of a restored snapshot that the blueprint replaces.
+type staleObjects struct {
+	name      string
+	blueprint *blueprint
+	client    *target.Management
+}
+
 // deleteClusterObjects keeps only the Cluster, because the garbage collector would delete the add-ons that it owns.
-func (r *run) deleteClusterObjects(ctx context.Context, namespace string) error {
-	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: r.name}}
-	err := mergePatch(ctx, r.client, cluster, `{"metadata":{"annotations":{%q:""}},"spec":{"paused":true}}`, recoveringAnnotation)
+func (s staleObjects) deleteClusterObjects(ctx context.Context, namespace string) error {
+	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: s.name}}
+	err := mergePatch(ctx, s.client, cluster, `{"metadata":{"annotations":{%q:""}},"spec":{"paused":true}}`, recoveringAnnotation)
 	if ignoreAbsent(err) != nil {
 		return err
 	}
-	stale, err := r.listStaleObjects(ctx, namespace)
+	stale, err := s.listStaleObjects(ctx, namespace)
 	for i := range stale {
-		err = cmp.Or(err, r.forceDelete(ctx, &stale[i]))
+		err = cmp.Or(err, s.forceDelete(ctx, &stale[i]))
 	}
 	if err == nil && len(stale) > 0 {
 		// Confirm that all of them are gone.
-		return r.deleteClusterObjects(ctx, namespace)
+		return s.deleteClusterObjects(ctx, namespace)
 	}
 	return err
 }
 
 // listStaleObjects returns the objects that the backup has too, and the Machines and hosts that it lacks.
-func (r *run) listStaleObjects(ctx context.Context, namespace string) (stale []metav1.PartialObjectMetadata, _ error) {
-	b := r.blueprint
+func (s staleObjects) listStaleObjects(ctx context.Context, namespace string) (stale []metav1.PartialObjectMetadata, _ error) {
+	b := s.blueprint
 	replaced := []schema.GroupVersionKind{
 		clusterv1.GroupVersion.WithKind("Machine"), clusterv1.GroupVersion.WithKind("MachineSet"), clusterv1.GroupVersion.WithKind("MachineDeployment"),
 		bootstrapv1.GroupVersion.WithKind(bootstrapv1.KThreesConfigKind), infrav1.GroupVersion.WithKind(infrav1.MachineKind),
@@ -107,20 +103,20 @@ func (r *run) listStaleObjects(ctx context.Context, namespace string) (stale []m
 			kinds = append(kinds, kind)
 		}
 	}
-	lost, err := r.listLostObjects(ctx, client.InNamespace(namespace))
+	lost, err := s.listLostObjects(ctx, client.InNamespace(namespace))
 	if err != nil {
 		return nil, err
 	}
 	for _, kind := range kinds {
 		list := &metav1.PartialObjectMetadataList{}
 		list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
-		if err := r.client.List(ctx, list, client.InNamespace(namespace)); ignoreAbsent(err) != nil {
+		if err := s.client.List(ctx, list, client.InNamespace(namespace)); ignoreAbsent(err) != nil {
 			return nil, err
 		}
 		for _, object := range list.Items {
-			isOwn := object.Labels[clusterv1.ClusterNameLabel] == r.name && slices.Contains(replaced, kind)
+			isOwn := object.Labels[clusterv1.ClusterNameLabel] == s.name && slices.Contains(replaced, kind)
 			object.SetGroupVersionKind(kind)
-			if isOwn || slices.Contains(lost, kind.Kind+"/"+object.Name) || b.replaces(&object) {
+			if isOwn || slices.Contains(lost, kind.Kind+"/"+object.Name) || replaces(b, &object) {
 				stale = append(stale, object)
 			}
 		}
@@ -130,7 +126,7 @@ func (r *run) listStaleObjects(ctx context.Context, namespace string) (stale []m
 
 // replaces reports whether the backup has a successor for an object of the snapshot. Nothing is restored into a previous namespace, so
 // a Secret or a ConfigMap that an application may share stays there.
-func (b *blueprint) replaces(object *metav1.PartialObjectMetadata) bool {
+func replaces(b *blueprint, object *metav1.PartialObjectMetadata) bool {
 	isData := object.GroupVersionKind().Group == ""
 	isOfHost := slices.ContainsFunc(b.hosts, func(h *infrav1.KThreesSSHHost) bool { return hostSecretName(h) == object.Name })
 	isOfCluster := isOfHost || object.Labels[clusterv1.ClusterNameLabel] == b.cluster.Name
@@ -139,10 +135,10 @@ func (b *blueprint) replaces(object *metav1.PartialObjectMetadata) bool {
 }
 
 // listLostObjects returns KIND/NAME for the hosts in the cluster's pools, and for the Secrets that the providers have written for it.
-func (r *run) listLostObjects(ctx context.Context, namespace client.InNamespace) (lost []string, _ error) {
-	b := r.blueprint
+func (s staleObjects) listLostObjects(ctx context.Context, namespace client.InNamespace) (lost []string, _ error) {
+	b := s.blueprint
 	hosts, secrets := &infrav1.KThreesSSHHostList{}, &corev1.SecretList{}
-	err := cmp.Or(ignoreAbsent(r.client.List(ctx, hosts, namespace)), r.client.List(ctx, secrets, namespace, client.MatchingLabels{clusterv1.ClusterNameLabel: r.name}))
+	err := cmp.Or(ignoreAbsent(s.client.List(ctx, hosts, namespace)), s.client.List(ctx, secrets, namespace, client.MatchingLabels{clusterv1.ClusterNameLabel: s.name}))
 	for _, object := range hosts.Items {
 		if object.Spec.Pool == b.serverPool() || object.Spec.Pool == b.workerPool {
 			lost = append(lost, infrav1.HostKind+"/"+object.Name)
@@ -157,53 +153,45 @@ func (r *run) listLostObjects(ctx context.Context, namespace client.InNamespace)
 }
 
 // forceDelete deletes an object as clusterctl move does, so that no provider cleans up after it.
-func (r *run) forceDelete(ctx context.Context, object *metav1.PartialObjectMetadata) error {
+func (s staleObjects) forceDelete(ctx context.Context, object *metav1.PartialObjectMetadata) error {
 	kind := object.GroupVersionKind()
-	err := mergePatch(ctx, r.client, object, `{"metadata":{"finalizers":null,"annotations":{%q:""}}}`, clusterctlv1.DeleteForMoveAnnotation)
+	err := mergePatch(ctx, s.client, object, `{"metadata":{"finalizers":null,"annotations":{%q:""}}}`, clusterctlv1.DeleteForMoveAnnotation)
 	if err == nil {
 		object.SetGroupVersionKind(kind)
-		err = r.client.Delete(ctx, object)
+		err = s.client.Delete(ctx, object)
 	}
 	return client.IgnoreNotFound(err)
 }
 
 // deleteStaleNodes deletes the Nodes of the cluster's hosts that have no Machine in the backup, and their Pods. Kubernetes would
 // otherwise wait five minutes before it moves the providers.
-func (r *run) deleteStaleNodes(ctx context.Context) error {
+func (s staleObjects) deleteStaleNodes(ctx context.Context) error {
 	nodes := &corev1.NodeList{}
-	if err := r.client.List(ctx, nodes); err != nil {
+	if err := s.client.List(ctx, nodes); err != nil {
 		return err
 	}
 	stale := slices.DeleteFunc(nodes.Items, func(node corev1.Node) bool {
-		return !claim.IsID(node.Spec.ProviderID) || r.blueprint.machineWith(node.Spec.ProviderID) != nil
+		return !claim.IsID(node.Spec.ProviderID) || s.blueprint.machineWith(node.Spec.ProviderID) != nil
 	})
 	// The scheduler must not use any of them for the successors of the Pods.
 	for i := range stale {
-		if err := mergePatch(ctx, r.client, &stale[i], `{"spec":{"unschedulable":true}}`); err != nil {
+		if err := mergePatch(ctx, s.client, &stale[i], `{"spec":{"unschedulable":true}}`); err != nil {
 			return err
 		}
 	}
 	for i := range stale {
 		pods := &corev1.PodList{}
-		if err := r.client.List(ctx, pods, client.MatchingFields{"spec.nodeName": stale[i].Name}); err != nil {
+		if err := s.client.List(ctx, pods, client.MatchingFields{"spec.nodeName": stale[i].Name}); err != nil {
 			return err
 		}
 		for j := range pods.Items {
-			if err := r.client.Delete(ctx, &pods.Items[j], client.GracePeriodSeconds(0)); client.IgnoreNotFound(err) != nil {
+			if err := s.client.Delete(ctx, &pods.Items[j], client.GracePeriodSeconds(0)); client.IgnoreNotFound(err) != nil {
 				return err
 			}
 		}
-		if err := r.client.Delete(ctx, &stale[i]); client.IgnoreNotFound(err) != nil {
+		if err := s.client.Delete(ctx, &stale[i]); client.IgnoreNotFound(err) != nil {
 			return err
 		}
 	}
 	return nil
-}
-
-// ignoreAbsent also ignores a missing kind, because a snapshot can be older than the providers.
-func ignoreAbsent(err error) error {
-	if meta.IsNoMatchError(err) {
-		return nil
-	}
-	return client.IgnoreNotFound(err)
 }

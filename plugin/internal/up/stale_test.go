@@ -23,6 +23,6 @@ func TestReplaces_KeepsASharedSecretInThePreviousNamespace(t *testing.T) {
 		"not in the backup":       {metav1.ObjectMeta{Namespace: "moved", Name: "other"}, false},
 	} {
 		secret := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"}, ObjectMeta: tc.metadata}
-		assert.Equal(t, tc.want, b.replaces(secret), name)
+		assert.Equal(t, tc.want, replaces(b, secret), name)
 	}
 }

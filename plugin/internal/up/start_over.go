@@ -12,24 +12,10 @@ import (
 // A creation that has failed can start over with different settings, once "down" has verified that no host has anything left of it. The
 // files of that attempt are renamed, not deleted, because the cluster may have uploaded snapshots.
 
-// removedSuffix replaces the suffix of a backup in the name of the file that records that verification.
-const removedSuffix = ".removed"
-
-func removalRecordOf(backup string) string {
-	return strings.TrimSuffix(backup, backupSuffix) + removedSuffix
-}
-
-func (b *blueprint) isUnfinishedCreation() bool { return b.unfinished() && b.snapshot() == "" }
-
-// wasRemoved reports whether a backup is that of an unfinished creation that "down" has removed.
-func (b *blueprint) wasRemoved() bool {
-	return b.isUnfinishedCreation() && fileExists(removalRecordOf(b.file))
-}
-
 // recordRemoval lets the next "up" start over.
 func (t *teardown) recordRemoval() error {
 	b := t.blueprint
-	if newest, err := t.newestBackup(); err != nil || newest != b.file || !b.isUnfinishedCreation() || b.wasRemoved() {
+	if newest, err := t.files.newestBackup(); err != nil || newest != b.file || !b.isUnfinishedCreation() || b.wasRemoved() {
 		return err
 	}
 	return output.CreateFile(removalRecordOf(b.file), []byte("The creation that wrote the backup of this name was removed. The next up starts over.\n"))
@@ -47,7 +33,7 @@ func (r *run) startOverPhases() []phase {
 func (r *run) retireRemovedAttempt(context.Context) error {
 	backup := r.removed.file
 	for _, rename := range [][2]string{
-		{r.kubeconfigFile(), strings.TrimSuffix(backup, backupSuffix) + ".kubeconfig" + canceledSuffix},
+		{r.files.kubeconfigFile(), strings.TrimSuffix(backup, backupSuffix) + ".kubeconfig" + canceledSuffix},
 		{backup, backup + canceledSuffix},
 	} {
 		if err := output.RenameFile(rename[0], rename[1]); err != nil && !os.IsNotExist(err) {

@@ -1,24 +1,15 @@
 package up
 
 import (
-	"crypto/ed25519"
-	"crypto/rand"
-	"encoding/pem"
-	"fmt"
-	"net"
 	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	"golang.org/x/crypto/ssh"
-	"golang.org/x/crypto/ssh/agent"
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/capk3s/capk3s/hack/checkout"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts"
 	"github.com/capk3s/capk3s/test/taskhost"
@@ -184,38 +175,4 @@ func TestUp_NeverInitializesAClusterTwice(t *testing.T) {
 	assert.Contains(t, s.refuse(arguments), "The servers are lost")
 	require.NoError(t, os.Remove(s.backups()[1]))
 	assert.Contains(t, s.refuse(arguments), "has already run")
-}
-
-func TestUserKeys_TakesAKeyWithAPassphraseFromTheAgent(t *testing.T) {
-	_, private, err := ed25519.GenerateKey(nil)
-	require.NoError(t, err)
-	block, err := ssh.MarshalPrivateKeyWithPassphrase(private, "", []byte("secret"))
-	require.NoError(t, err)
-	file, socket := filepath.Join(t.TempDir(), "key"), filepath.Join(os.TempDir(), fmt.Sprint("agent-", os.Getpid()))
-	require.NoError(t, os.WriteFile(file, pem.EncodeToMemory(block), 0o600))
-	require.ErrorContains(t, (&userKeys{}).load(file, nil), "ssh-add")
-
-	keyring := agent.NewKeyring()
-	require.NoError(t, keyring.Add(agent.AddedKey{PrivateKey: private}))
-	listener, err := net.Listen("unix", socket)
-	require.NoError(t, err)
-	defer listener.Close()
-	go func() {
-		if conn, err := listener.Accept(); err == nil {
-			_ = agent.ServeAgent(keyring, conn)
-		}
-	}()
-	t.Setenv("SSH_AUTH_SOCK", socket)
-	keys := &userKeys{}
-	defer keys.close()
-	require.NoError(t, keys.load(file, nil))
-	_, err = keys.forHost(nil)[0].Sign(rand.Reader, []byte("a login"))
-	require.NoError(t, err)
-}
-
-func TestClusterAPIVersion_IsTheOneInGoMod(t *testing.T) {
-	t.Parallel()
-	module, err := os.ReadFile(filepath.Join(checkout.Root(), "go.mod"))
-	require.NoError(t, err)
-	assert.Contains(t, string(module), "sigs.k8s.io/cluster-api "+clusterAPIVersion+"\n")
 }

@@ -1,7 +1,6 @@
 package up
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -63,16 +62,12 @@ func (k *userKeys) signerFor(content []byte) (ssh.Signer, error) {
 	return sshauth.ParsePrivateKey(content)
 }
 
-func sameKeyAs(key ssh.PublicKey) func(ssh.Signer) bool {
-	return func(signer ssh.Signer) bool { return bytes.Equal(signer.PublicKey().Marshal(), key.Marshal()) }
-}
-
 // forHost returns the keys to try. A host's own files come first, because a server accepts only a few attempts.
-func (k *userKeys) forHost(files []string) (signers []ssh.Signer) {
+func (k *userKeys) forHost(keyFiles []string) (signers []ssh.Signer) {
 	if k.named != nil {
 		return []ssh.Signer{k.named}
 	}
-	for _, file := range files {
+	for _, file := range keyFiles {
 		if content, err := input.ReadText(file, strings.NewReader(""), input.MaxKeyFile); err == nil {
 			if signer, err := k.signerFor(content); err == nil {
 				signers = append(signers, signer)

@@ -36,7 +36,7 @@ func hasRefusal(verdicts []verdict) bool {
 }
 
 // announce prints the warnings, and returns an error with the refusals.
-func (s *session) announce(verdicts []verdict) (err error) {
+func announce(p *progress, verdicts []verdict) (err error) {
 	for _, v := range verdicts {
 		text := v.text
 		if v.host != "" {
@@ -45,8 +45,16 @@ func (s *session) announce(verdicts []verdict) (err error) {
 		if v.isCertain {
 			err = errors.Join(err, errors.New(text))
 		} else {
-			s.progress.warn("%s", text)
+			p.warn("%s", text)
 		}
 	}
 	return err
+}
+
+// unchanged says that an error came before the first change. It returns nil for nil.
+func unchanged(err error) error {
+	if err == nil {
+		return nil
+	}
+	return fmt.Errorf("nothing was changed: %w", err)
 }

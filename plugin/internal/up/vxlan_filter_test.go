@@ -75,13 +75,3 @@ func TestUp_KeepsAndLimitsTheUsersOwnVXLAN(t *testing.T) {
 	assert.Equal(t, "192.0.2.12\n192.88.99.12\n", s.hosts[1].Read(admittedHosts))
 	assert.FileExists(t, s.hosts[1].Path(filterService))
 }
-
-func TestAddressesOf_HasOnlyTheFamiliesOfTheCluster(t *testing.T) {
-	t.Parallel()
-	objects := []*infrav1.KThreesSSHHost{
-		{Spec: infrav1.KThreesSSHHostSpec{Address: "[2001:db8::11]:22", NodeIPs: []string{"10.0.0.1"}}},
-		{Spec: infrav1.KThreesSSHHostSpec{Address: "pi2.example", NodeExternalIPs: []string{"192.88.99.12"}}},
-	}
-	assert.Equal(t, parseAddresses("10.0.0.1,192.88.99.12"), addressesOf(nil, objects, nil))
-	assert.Equal(t, parseAddresses("2001:db8::11"), addressesOf(nil, objects, []family{ipv6}))
-}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/capk3s/capk3s/internal/nodetask/virtualip"
 	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/plugin/internal/target"
 	"github.com/capk3s/capk3s/plugin/internal/up/stall"
 )
 
@@ -24,19 +25,25 @@ func (e *stallError) Error() string {
 	return "the command has stopped, because waiting cannot help. The hosts stay as they are.\n" + e.cause
 }
 
-// watched returns a phase that shows activity, and diagnoses a stall. The phase must not prompt for a passphrase, except before an upload.
-func (r *run) watched(stage stall.Stage, phase func(context.Context) error) func(context.Context) error {
-	return func(ctx context.Context) error { return r.watch(ctx, stage, phase) }
+// monitoredStage is a part of the command that waits for the hosts or the API.
+type monitoredStage struct {
+	stage stall.Stage
+	// isAlone is true if the first server is the only one, and the cluster does not manage itself yet.
+	isAlone   bool
+	blueprint *blueprint
+	hosts     hostSet
+	// client is nil until the API is awaited.
+	client   *target.Management
+	access   *accessClient
+	progress *progress
+	// wayOut says how to get a different spec, or returns "".
+	wayOut func(stall.Evidence) string
 }
 
 // watch runs a phase beside a watcher, which interrupts it if waiting cannot help.
-func (r *run) watch(ctx context.Context, stage stall.Stage, phase func(context.Context) error) error {
-	r.progress.hideSecretsOf(r.blueprint)
-	if r.mode != hostAddition || stage != stall.API {
-		r.progress.log.open() // That wait belongs to a check, after which the command may still refuse.
-	}
-	r.progress.beginStage()
-	w := &stallWatcher{examiner: r.newExaminer(stage), wayOut: r.wayOut()}
+func (s monitoredStage) watch(ctx context.Context, phase func(context.Context) error) error {
+	s.progress.beginStage()
+	w := &stallWatcher{examiner: s.newExaminer(), wayOut: s.wayOut}
 
 	// The phase's context ends only to stop it, because the connections that it opens are reused by later phases.
 	interruptible, interrupt := context.WithCancel(ctx)
@@ -58,33 +65,32 @@ func (r *run) watch(ctx context.Context, stage stall.Stage, phase func(context.C
 }
 
 // newExaminer must be called while no operation of a host is running.
-func (r *run) newExaminer(stage stall.Stage) *examiner {
-	b := r.blueprint
+func (s monitoredStage) newExaminer() *examiner {
+	b := s.blueprint
 	endpoint := k3s.EndpointOf(b.cluster)
-	// Until its API responds, a resumed creation may turn out to have been handed over long ago.
-	isAlone := stage <= stall.Providers && (r.mode == creation || (r.mode == resumedCreation && stage != stall.API))
 	x := &examiner{
 		known: stall.Evidence{
-			Stage: stage, Cluster: r.name, Endpoint: endpoint.String(), IsAlone: isAlone,
+			Stage: s.stage, Cluster: b.cluster.Name, Endpoint: endpoint.String(), IsAlone: s.isAlone,
 			HasFlannel: b.serverConfig().Effective("flannel-backend") != "none",
 			HasKubeVIP: virtualip.Configured(b.serverSpec().Files, b.serverSpec().PreK3sCommands),
 		},
-		client: r.client, endpoint: endpoint, serverPort: b.serverPort(), progress: r.progress, dial: r.dialFromHere, advise: r.adviceForAPIError,
+		client: s.client, endpoint: endpoint, serverPort: b.serverPort(), progress: s.progress,
+		dial: s.access.dialFromHere, advise: s.access.adviceForAPIError,
 	}
-	for _, h := range r.hosts {
+	for _, h := range s.hosts {
 		x.hosts = append(x.hosts, h.secondLogin())
 	}
-	for _, h := range r.apiServers() {
+	for _, h := range s.apiServers() {
 		x.servers = append(x.servers, h.secondLogin())
 	}
 	return x
 }
 
 // apiServers returns the first server of an unfinished command, or else some servers of the backup.
-func (r *run) apiServers() (servers []*host) {
-	b := r.blueprint
+func (s monitoredStage) apiServers() (servers []*host) {
+	b := s.blueprint
 	if b.unfinished() {
-		if _, first := r.first(); first != nil {
+		if _, first := s.hosts.first(s.blueprint); first != nil {
 			return []*host{first}
 		}
 	}
@@ -92,32 +98,13 @@ func (r *run) apiServers() (servers []*host) {
 		if object.Spec.Pool != b.serverPool() || len(servers) == maxServers {
 			continue
 		}
-		if h := r.host(object.Name); h != nil {
+		if h := s.hosts.find(object.Name); h != nil {
 			servers = append(servers, h)
-		} else if h, err := r.hostOf(b, object); err == nil {
+		} else if h, err := s.access.hostOf(b, object); err == nil {
 			servers = append(servers, h)
 		}
 	}
 	return servers
-}
-
-// wayOut returns a function that says how to get a different spec. It advises erasing only a server that is still alone.
-func (r *run) wayOut() func(stall.Evidence) string {
-	name, cancel, isRecovery := r.name, r.cancelCommand(), r.mode == recovery || r.mode == resumedRecovery
-	isResumed := r.mode == resumedCreation
-	return func(e stall.Evidence) string {
-		switch {
-		case e.IsAlone:
-			return "A resumed creation keeps its manifest. To start over with a different one, first erase the hosts with: clusterctl k3s down " + name
-		case isRecovery && e.Stage < stall.Cluster:
-			return "To return to the previous servers instead, run: " + cancel
-		case e.Stage == stall.Cluster:
-			return "The cluster manages itself, so also correct its KThreesControlPlane or KThreesConfigTemplate with kubectl"
-		case isResumed:
-			return "A resumed creation keeps its manifest. If the cluster has never been used, see " + stallManual + "#continue-after-a-stop"
-		}
-		return ""
-	}
 }
 
 // stallWatcher examines the hosts and the API while a stage makes no progress.

@@ -2,16 +2,12 @@ package up
 
 import (
 	"context"
-	"crypto/x509"
-	"errors"
 	"fmt"
 	"net"
-	"net/url"
 	"os"
 	"os/exec"
 	"strings"
 	"sync/atomic"
-	"syscall"
 	"testing"
 	"time"
 
@@ -19,14 +15,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/capk3s/capk3s/plugin/internal/cli"
 	"github.com/capk3s/capk3s/plugin/internal/target"
-	"github.com/capk3s/capk3s/plugin/internal/up/redact"
 	"github.com/capk3s/capk3s/test/taskhost"
 	"github.com/capk3s/capk3s/test/tier"
 )
@@ -187,7 +181,7 @@ func TestUp_DiagnosesWhileClusterctlRuns(t *testing.T) {
 			if args[0] != "init" || args[1] == "list-images" {
 				return nil
 			}
-			return r.runLogged(exec.CommandContext(ctx, "sh", "-c", `echo "Fetching providers"; echo "Waiting for cert-manager"; exec sleep 600`))
+			return runLogged(r.progress, exec.CommandContext(ctx, "sh", "-c", `echo "Fetching providers"; echo "Waiting for cert-manager"; exec sleep 600`))
 		}
 	}, func(text string) bool {
 		if strings.Contains(text, "exec format error") {
@@ -215,52 +209,6 @@ func TestUp_ExaminesOnlyTheHostsThatHaveYetToJoin(t *testing.T) {
 	assert.Regexp(t, "No progress for 2 minutes.*\n.*pi2: The bootstrap waits for a command", output)
 	assert.NotContains(t, output, "pi1: The service")
 	assert.NotContains(t, output, "output-of-a-command")
-}
-
-func TestAdviceForAPIError_BlamesTheKubeconfigOnlyIfItIsRefused(t *testing.T) {
-	t.Parallel()
-	request := func(err error) error {
-		return fmt.Errorf("failed to get server groups: %w", &url.Error{Op: "Get", Err: err})
-	}
-	for _, tc := range []struct {
-		err  error
-		want string
-	}{
-		{apierrors.NewUnauthorized("Unauthorized"), "move it away"},
-		{request(&net.OpError{Op: "remote error", Err: errors.New("tls: expired certificate")}), "move it away"},
-		{request(&net.OpError{Op: "dial", Err: syscall.EHOSTUNREACH}), "firewalls allow this port, and that kube-vip or your load balancer"},
-		{request(context.DeadlineExceeded), "firewalls"},
-		{request(&net.OpError{Op: "proxyconnect", Err: syscall.ECONNREFUSED}), "NO_PROXY"},
-		{request(x509.CertificateInvalidError{Reason: x509.Expired}), "clocks"},
-		{request(x509.UnknownAuthorityError{}), "no other cluster"},
-		{apierrors.NewServiceUnavailable("starting"), ""},
-	} {
-		advice := (&session{name: "lab"}).adviceForAPIError(tc.err)
-		assert.Contains(t, advice, tc.want)
-		assert.Equal(t, tc.want == "", advice == "", advice)
-	}
-}
-
-func TestRunLogged_RedactsLinesAndQuotesTheLast(t *testing.T) {
-	t.Parallel()
-	s := &session{name: "lab", systems: systems{directory: t.TempDir()}, progress: newProgress(&strings.Builder{})}
-	s.progress.log = &commandLog{name: s.logFile()}
-	s.progress.secrets.AddEnvironment([]string{"GITHUB_TOKEN=from-the-shell"})
-	cmd := exec.CommandContext(t.Context(), "sh")
-	cmd.Stdin = strings.NewReader(`echo first; seq 30; printf '%s\n' '-----BEGIN PRIVATE KEY-----' body '-----END PRIVATE KEY-----'
-printf 'Error: from-the'; printf '%s' -shell >&2; exit 1`)
-	err := s.runLogged(exec.CommandContext(t.Context(), "sh", "-c", "echo short; exit 1"))
-	assert.EqualError(t, err, "clusterctl -c failed: exit status 1\nshort")
-	assert.NoFileExists(t, s.logFile())
-
-	cmd.Args = append(cmd.Args, "-s")
-	err = s.runLogged(cmd)
-	assert.ErrorContains(t, err, "\n30\n"+redact.Mark+"\nError: "+redact.Mark+"\nThe log is in "+s.logFile())
-	assert.NotContains(t, err.Error(), "first")
-	log, err := os.ReadFile(s.logFile())
-	require.NoError(t, err)
-	assert.Contains(t, string(log), "first")
-	assert.NotRegexp(t, "body|from-the", string(log))
 }
 
 // The creation was interrupted in its last wait, so its workers have joined, and may have volumes.

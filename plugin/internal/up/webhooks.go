@@ -136,10 +136,10 @@ func (r *run) bypassOnFirstServer(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
 	b := r.blueprint
-	_, first := r.first()
+	_, first := r.hosts.first(r.blueprint)
 	address, _, _ := net.SplitHostPort(first.spec.Address)
 	direct, err := r.connect(target.Access{
-		Kubeconfig: r.kubeconfigFile(), Namespace: metav1.NamespaceSystem, Timeout: cli.RequestTimeout,
+		Kubeconfig: r.files.kubeconfigFile(), Namespace: metav1.NamespaceSystem, Timeout: cli.RequestTimeout,
 		Server: "https://" + net.JoinHostPort(address, b.serverPort()), ServerName: b.cluster.Spec.ControlPlaneEndpoint.Host,
 	})
 	if err != nil {

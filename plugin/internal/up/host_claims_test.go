@@ -1,0 +1,21 @@
+package up
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+)
+
+func TestHostObject_DropsTheNodeIPOfAPreviousAddress(t *testing.T) {
+	t.Parallel()
+	b := flavorBlueprint(t, nil)
+	existing := &infrav1.KThreesSSHHost{Spec: infrav1.KThreesSSHHostSpec{Address: "10.0.0.1:22", NodeIPs: []string{"10.0.0.1"}, FlannelIface: "eth1"}}
+	for address, want := range map[string][]string{"10.0.0.1:22": {"10.0.0.1"}, "10.0.0.2:22": nil} {
+		object, err := (&host{name: "pi1", server: true, spec: infrav1.KThreesSSHHostSpec{Address: address}}).objectIn(b, existing)
+		require.NoError(t, err)
+		assert.Equal(t, want, object.Spec.NodeIPs)
+	}
+}

@@ -1,0 +1,113 @@
+package up
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/capk3s/capk3s/pkg/k3s"
+)
+
+// resolveHosts turns the command's arguments into hosts. It reads the newest backup if a host was named without a user.
+func (r *run) resolveHosts(ctx context.Context) error {
+	given, err := r.access.resolve(ctx, r.servers, r.workers, r.knownHosts)
+	if err != nil {
+		return err
+	}
+	r.hosts = given.hosts
+	newest, err := r.files.newestBackup()
+	backup := cmp.Or(newest, r.backupFile)
+	if err == nil && backup != "" && given.hasDefaultUser() {
+		r.firstBackup, err = r.readBackup(ctx, backup)
+	}
+	if err != nil {
+		return err
+	}
+	return r.access.settle(ctx, given, r.firstBackup, backup != "")
+}
+
+// reserveHosts reserves the hosts, and the endpoint of a cluster that has yet to start. It fails if a host has changed since its check.
+func (r *run) reserveHosts(ctx context.Context) error {
+	isFirstCall := r.reservations.isEmpty()
+	if isFirstCall && r.mode.startsServer() {
+		if err := r.files.lockEndpoint(r.blueprint); err != nil {
+			return unchanged(err)
+		}
+	}
+	checked := map[*host]string{}
+	for _, h := range r.hosts {
+		checked[h] = h.report.Claim
+	}
+	if err := r.reservations.reserve(ctx, r.hosts); err != nil {
+		return unchanged(err)
+	}
+	return unchanged(onEach(r.hosts, func(h *host) error {
+		// In the other modes, the cluster's own providers can claim a host.
+		if isPlanned := r.mode == creation || r.mode == recovery; isPlanned && h.report.Claim != checked[h] {
+			return errors.New("its claim has changed since the check. Run the command again")
+		}
+		return r.hostChecks().checkMembership(h)
+	}))
+}
+
+// prepareHosts gives each host the cluster's SSH key and the providers' image.
+func (r *run) prepareHosts(ctx context.Context) error {
+	// A prompt for the passphrase can outlast the reservations.
+	if err := r.reserveHosts(ctx); err != nil {
+		return err
+	}
+	if err := r.openAuthorizations(ctx); err != nil {
+		return err
+	}
+	if err := recordAuthorizations(r.authorizations, r.blueprint, r.hosts); err != nil {
+		return err
+	}
+	return onEach(r.hosts, func(h *host) error {
+		if !h.keepsKey {
+			if err := authorize(ctx, r.blueprint, h, r.progress); err != nil {
+				return err
+			}
+		}
+		return r.providerSource().provideImage(ctx, h)
+	})
+}
+
+// assignToCluster gives the hosts to the cluster until they leave. Before that, an interrupted command keeps no other cluster from them.
+func (r *run) assignToCluster(ctx context.Context) error {
+	b := r.blueprint
+	if r.mode.startsServer() {
+		if err := r.checkEndpointIsUnused(ctx); err != nil {
+			return err
+		}
+		if err := r.files.holdEndpoint(b); err != nil {
+			return fmt.Errorf("recording the endpoint: %w", err)
+		}
+	}
+	return onEach(r.hosts, func(h *host) error { return assign(ctx, b, h, r.reservations.token) })
+}
+
+// checkEndpointIsUnused repeats the check just before the first server starts, because a different computer may have been faster.
+func (r *run) checkEndpointIsUnused(ctx context.Context) error {
+	machine, first := r.hosts.first(r.blueprint)
+	if endpoint := k3s.EndpointOf(r.blueprint.cluster); first.report.Claim != machine.Spec.ProviderID && r.responds(ctx, endpoint) {
+		wayOut := "To remove the cluster's SSH key from the hosts, run: clusterctl k3s down " + r.name
+		if r.blueprint.snapshot() != "" {
+			wayOut = "To keep that server, run: " + cancelCommand(r.name)
+		}
+		return fmt.Errorf("no server was started, because a K3s server now responds at %s. %s", endpoint, wayOut)
+	}
+	return nil
+}
+
+// addHosts does nothing if the hosts come from the backup.
+func (r *run) addHosts(ctx context.Context) error {
+	if !r.namesHosts() {
+		return nil
+	}
+	return r.hostAdder().addHosts(ctx)
+}
+
+func (r *run) awaitCluster(ctx context.Context) error {
+	return awaitReady(ctx, r.client, r.name, r.hosts, r.progress)
+}
