@@ -12,6 +12,8 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/capk3s/capk3s/plugin/internal/up/uptest"
 )
 
 // The test changes kube-system and the policies, so it is not parallel.
@@ -19,11 +21,11 @@ func TestUp_KeepsTheAddOnsOfAnExistingClusterOffTheWorkers(t *testing.T) {
 	requireMutatingPolicies(t)
 	s := newInstalledSite(t, 1)
 	s.create(s.editManifest("  kthreesConfigSpec:\n", taintedServers) + "--servers pi1")
-	traefik := newTraefik()
-	job := podOf(traefik, "worker")
+	traefik := uptest.NewTraefik()
+	job := uptest.PodOf(traefik, "worker")
 	job.ObjectMeta = metav1.ObjectMeta{Namespace: s.namespace, Name: "helm-install", Labels: map[string]string{helmJobLabel: "own"}}
 	job.Spec.ServiceAccountName = "helm-own"
-	for _, object := range []client.Object{traefik, podOf(traefik, "worker"), job} {
+	for _, object := range []client.Object{traefik, uptest.PodOf(traefik, "worker"), job} {
 		env.Create(t, object)
 		t.Cleanup(func() { _ = env.Client.Delete(context.Background(), object, client.GracePeriodSeconds(0)) })
 	}
@@ -40,14 +42,14 @@ func TestUp_KeepsTheAddOnsOfAnExistingClusterOffTheWorkers(t *testing.T) {
 	assert.Contains(t, s.requireUp(""), "the Pod kube-system/traefik-pod can read the cluster's keys, and runs on the worker worker")
 
 	admit := func(change func(*corev1.Pod)) corev1.PodSpec {
-		pod := podOf(newTraefik(), "")
+		pod := uptest.PodOf(uptest.NewTraefik(), "")
 		pod.Name = "new"
 		change(pod)
 		require.NoError(t, env.Client.Create(t.Context(), pod, client.DryRunAll))
 		return pod.Spec
 	}
 	require.Eventually(t, func() bool {
-		return slices.Contains(toleratedKeys(admit(func(*corev1.Pod) {}).Tolerations), "dedicated")
+		return slices.Contains(uptest.ToleratedKeys(admit(func(*corev1.Pod) {}).Tolerations), "dedicated")
 	}, time.Minute, 20*time.Millisecond)
 	for name, change := range map[string]func(*corev1.Pod){
 		"Traefik":                func(pod *corev1.Pod) { pod.Spec.NodeSelector = nil },
@@ -60,7 +62,7 @@ func TestUp_KeepsTheAddOnsOfAnExistingClusterOffTheWorkers(t *testing.T) {
 	} {
 		assert.Equal(t, "true", admit(change).NodeSelector[serverLabel], name)
 	}
-	for name, change := range ownPlacements {
+	for name, change := range uptest.OwnPlacements {
 		assert.NotContains(t, admit(func(pod *corev1.Pod) { change(&pod.Spec) }).NodeSelector, serverLabel, name)
 	}
 	assert.NotContains(t, admit(func(pod *corev1.Pod) { pod.Namespace = s.namespace }).NodeSelector, serverLabel, "the user's own Traefik")

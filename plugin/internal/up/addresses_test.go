@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/plugin/internal/up/files"
 	"github.com/capk3s/capk3s/test/taskhost"
 	"github.com/capk3s/capk3s/test/tier"
 )
@@ -99,7 +100,7 @@ func TestUp_RecoversAServerAtItsNewAddress(t *testing.T) {
 
 	output := s.interrupt("--servers pi1=192.0.2.21 --snapshot ./snapshot --erase-hosts", "Bypassing")
 	assert.Contains(t, output, "K3s will use 192.0.2.21 on eth0")
-	assert.NotContains(t, named(s.newestBackup().hosts, "pi1").Spec.NodeIPs, "192.0.2.11")
+	assert.NotContains(t, files.Named(s.newestBackup().Hosts, "pi1").Spec.NodeIPs, "192.0.2.11")
 	assert.NotContains(t, s.hosts[0].Read("/etc/rancher/k3s/config.yaml.d/zz-host.yaml"), "192.0.2.11")
 }
 
@@ -111,7 +112,7 @@ func TestUp_LetsALaterWorkerFollowAServerWhoseDefaultAddressIsTheEndpoint(t *tes
 	s.useLAN("outside ip address add 10.0.0.1/32 dev eth0")
 	s.alias(1, "10.0.0.1")
 	s.up(s.editManifest("192.0.2.10", "192.0.2.11") + "--servers pi1=10.0.0.1")
-	require.Empty(t, named(s.newestBackup().hosts, "pi1").Spec.NodeIPs)
+	require.Empty(t, files.Named(s.newestBackup().Hosts, "pi1").Spec.NodeIPs)
 	require.NotContains(t, s.hosts[0].Read("/etc/rancher/k3s/config.yaml.d/zz-host.yaml"), "node-ip")
 
 	s.usePrivateNetwork()

@@ -22,6 +22,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/plugin/internal/openssh"
 	"github.com/capk3s/capk3s/plugin/internal/target"
+	"github.com/capk3s/capk3s/plugin/internal/up/files"
 	"github.com/capk3s/capk3s/test/programs"
 	"github.com/capk3s/capk3s/test/sshserver"
 	"github.com/capk3s/capk3s/test/tier"
@@ -63,11 +64,11 @@ func (s *routedSite) useRoute(own *session, terminal func() *os.File) {
 	own.dial = func(_ context.Context, _, address string) (net.Conn, error) { return s.dialFromLaptop(address) }
 	own.connect = func(access target.Access) (*target.Management, error) {
 		access.Kubeconfig, access.Server, access.ServerName = s.path("admin.conf"), "https://"+routedEndpoint, "127.0.0.1"
-		return own.access.connectOnRoute(access)
+		return own.access.ConnectOnRoute(access)
 	}
 	own.serverCA = func(ctx context.Context, endpoint k3s.Endpoint) []byte {
 		endpoint.Port++
-		return own.access.fetchServerCA(ctx, endpoint)
+		return own.access.FetchServerCA(ctx, endpoint)
 	}
 	own.clusterctl = func(_ context.Context, args ...string) error {
 		if onlyDownloads := args[0] != "init" || slices.Contains(args, "list-images"); onlyDownloads {
@@ -103,7 +104,7 @@ func TestUp_CreatesBacksUpAndRemovesAClusterBehindAJumpHost(t *testing.T) {
 	s := newRoutedSite(t, 2)
 	s.dialFromLaptop = func(string) (net.Conn, error) { return nil, syscall.EHOSTUNREACH }
 	jump := sshserver.Config{
-		Authorized: func(_ string, key ssh.PublicKey) bool { return sameKeyAs(key)(s.userKey) }, HostKeys: []ssh.Signer{fixedHostKey(t)},
+		Authorized: func(_ string, key ssh.PublicKey) bool { return files.SameKeyAs(key)(s.userKey) }, HostKeys: []ssh.Signer{fixedHostKey(t)},
 		Forward: func(address string) (net.Conn, error) {
 			return s.dial(strings.Replace(address, "inner", "192.0.2.1", 1))
 		},
@@ -114,7 +115,7 @@ func TestUp_CreatesBacksUpAndRemovesAClusterBehindAJumpHost(t *testing.T) {
 	printed := s.up("-f ./lab.yaml --servers pi1=inner1 --workers pi2=inner2", noTerminal)
 	assert.Contains(t, printed, "keep this command running: ssh -S none -N -D 127.0.0.1:1080 root@inner1\nNext, run: HTTPS_PROXY=socks5://127.0.0.1:1080 ")
 	assert.EqualValues(t, 2, jump.Logins.Load(), "each host needs one login")
-	assert.Equal(t, "192.0.2.11:22", named(s.newestBackup().hosts, "pi1").Spec.Address)
+	assert.Equal(t, "192.0.2.11:22", files.Named(s.newestBackup().Hosts, "pi1").Spec.Address)
 	require.NotEmpty(t, s.clusterctlsKubeconfig)
 	assert.NoFileExists(t, s.clusterctlsKubeconfig)
 	kubeconfig, err := os.ReadFile(s.path("lab.kubeconfig"))

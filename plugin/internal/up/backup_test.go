@@ -25,6 +25,10 @@ import (
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/remote/sshauth"
 	"github.com/capk3s/capk3s/plugin/internal/command/backup"
+	"github.com/capk3s/capk3s/plugin/internal/up/access"
+	"github.com/capk3s/capk3s/plugin/internal/up/clusterspec"
+	"github.com/capk3s/capk3s/plugin/internal/up/files"
+	"github.com/capk3s/capk3s/plugin/internal/up/livecluster"
 	"github.com/capk3s/capk3s/test/envtest"
 	"github.com/capk3s/capk3s/test/sshserver"
 	"github.com/capk3s/capk3s/test/tier"
@@ -49,7 +53,7 @@ func TestUp_WithoutHostsOnlyWritesABackupAndASnapshot(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, 2)
 	s.up("-f ./lab.yaml --servers pi1 --workers pi2")
-	assert.Equal(t, withChecksum("the data"), s.decrypt(snapshotBeside(s.backups()[1])))
+	assert.Equal(t, withChecksum("the data"), s.decrypt(files.SnapshotBeside(s.backups()[1])))
 
 	// The worker's host stays claimed while its Machine drains, and a Machine is not ready.
 	host, workers := &infrav1.KThreesSSHHost{}, &clusterv1.MachineDeployment{}
@@ -57,7 +61,7 @@ func TestUp_WithoutHostsOnlyWritesABackupAndASnapshot(t *testing.T) {
 	host.Status.State = infrav1.HostClaimed
 	require.NoError(t, env.Client.Status().Update(t.Context(), host))
 	require.NoError(t, env.Client.Get(t.Context(), s.key("lab-md-0"), workers))
-	require.NoError(t, mergePatch(t.Context(), env.Client, workers, `{"spec":{"replicas":0}}`))
+	require.NoError(t, livecluster.MergePatch(t.Context(), env.Client, workers, `{"spec":{"replicas":0}}`))
 	cluster := &clusterv1.Cluster{}
 	require.NoError(t, env.Client.Get(t.Context(), s.key("lab"), cluster))
 	env.Create(t, envtest.Machine(cluster, "unready"))
@@ -68,7 +72,7 @@ func TestUp_WithoutHostsOnlyWritesABackupAndASnapshot(t *testing.T) {
 	systems.clusterctl = nil
 	output, err := s.execute((&run{session: session{systems: systems}}).command, "", "", "")
 	require.NoError(t, err, output)
-	assert.Equal(t, withChecksum("newer data"), s.decrypt(snapshotBeside(s.backups()[2])))
+	assert.Equal(t, withChecksum("newer data"), s.decrypt(files.SnapshotBeside(s.backups()[2])))
 	env.Refresh(t, workers)
 	assert.Zero(t, *workers.Spec.Replicas)
 	assert.Contains(t, output, "To install it, run: clusterctl k3s up lab --servers pi1=root@192.0.2.11 --workers pi2=root@192.0.2.12")
@@ -118,16 +122,16 @@ func TestUp_RecoversFromOnlyItsOwnFiles(t *testing.T) {
 	s.up("")
 	own := s.backups()[2]
 	// A later backup has the same token, and a different spec.
-	require.NoError(t, mergePatch(t.Context(), env.Client, s.controlPlane(), `{"spec":{"version":"v1.36.9+k3s1"}}`))
+	require.NoError(t, livecluster.MergePatch(t.Context(), env.Client, s.controlPlane(), `{"spec":{"version":"v1.36.9+k3s1"}}`))
 	s.up("")
 	require.NoError(t, env.Client.DeleteAllOf(t.Context(), &corev1.Secret{}, client.InNamespace(s.namespace)))
 	require.NoError(t, os.Remove(s.path("lab.kubeconfig")))
 	s.hosts[0].Run("sh", "/var/lib/cluster-api-k3s/cleanup.sh", "--force")
 
-	output := s.interrupt("--snapshot "+snapshotBeside(own), "Deleting the stale objects")
+	output := s.interrupt("--snapshot "+files.SnapshotBeside(own), "Deleting the stale objects")
 	assert.Contains(t, output, "Continuing from "+own)
 	assert.Contains(t, output, "pi2: Checked")
-	assert.Contains(t, output, "pi1: Installing K3s "+defaultVersion)
+	assert.Contains(t, output, "pi1: Installing K3s "+clusterspec.DefaultVersion)
 	assert.True(t, s.hasContent(1, snapshot))
 }
 
@@ -141,7 +145,7 @@ func BenchmarkCopySnapshot(b *testing.B) {
 				runtime.GC()
 				done := make(chan error)
 				go func() {
-					done <- s.writeEncrypted(b.Context(), filepath.Join(b.TempDir(), "copy"), func(to io.Writer) error { return h.download(b.Context(), "/snapshot", to) })
+					done <- s.WriteEncrypted(b.Context(), filepath.Join(b.TempDir(), "copy"), func(to io.Writer) error { return h.Download(b.Context(), "/snapshot", to) })
 				}()
 				for copying := true; copying; {
 					select {
@@ -165,14 +169,14 @@ func TestWriteEncrypted_CopiesALargeSnapshot(t *testing.T) {
 	t.Parallel()
 	s, h := newSnapshotServer(t, 80)
 	file := filepath.Join(t.TempDir(), "copy")
-	require.NoError(t, s.writeEncrypted(t.Context(), file, func(to io.Writer) error { return h.download(t.Context(), "/snapshot", to) }))
+	require.NoError(t, s.WriteEncrypted(t.Context(), file, func(to io.Writer) error { return h.Download(t.Context(), "/snapshot", to) }))
 	info, err := os.Stat(file)
 	require.NoError(t, err)
 	assert.Greater(t, info.Size(), int64(80e6))
 }
 
 // newSnapshotServer returns a host that sends a snapshot of that size for any command.
-func newSnapshotServer(t testing.TB, megabytes int) (*directory, *host) {
+func newSnapshotServer(t testing.TB, megabytes int) (*files.Directory, *access.Host) {
 	userKey, hostKey := sshserver.NewKey(t), sshserver.NewKey(t)
 	server := sshserver.Start(t, userKey.PublicKey(), func(command string, _ io.Reader, stdout io.Writer) error {
 		marker, _, _ := strings.Cut(strings.TrimPrefix(command, "echo "), ";")
@@ -189,17 +193,17 @@ func newSnapshotServer(t testing.TB, megabytes int) (*directory, *host) {
 	const address = "192.0.2.11:22"
 	trust, err := sshauth.TrustFor([]byte("* "+hostKey.Line), address)
 	require.NoError(t, err)
-	h := &host{spec: infrav1.KThreesSSHHostSpec{Address: address}, trust: trust}
-	h.dial = func(context.Context, string, string) (net.Conn, error) { return net.Dial("tcp", server.Address) }
-	h.signers = append(h.signers, userKey)
-	t.Cleanup(h.disconnect)
+	h := &access.Host{Spec: infrav1.KThreesSSHHostSpec{Address: address}, Trust: trust}
+	h.Dial = func(context.Context, string, string) (net.Conn, error) { return net.Dial("tcp", server.Address) }
+	h.Signers = append(h.Signers, userKey)
+	t.Cleanup(h.Disconnect)
 
 	identity, err := age.GenerateX25519Identity() //nolint:staticcheck // Users still have such keys. The other tests use post-quantum ones.
 	require.NoError(t, err)
-	file, s, cmd := filepath.Join(t.TempDir(), "key.txt"), &directory{vault: &backup.Vault{}}, &cobra.Command{}
+	file, s, cmd := filepath.Join(t.TempDir(), "key.txt"), &files.Directory{Vault: &backup.Vault{}}, &cobra.Command{}
 	require.NoError(t, os.WriteFile(file, []byte(identity.String()), 0o600))
-	s.vault.AddFlags(cmd)
+	s.Vault.AddFlags(cmd)
 	require.NoError(t, cmd.Flags().Set("identity", file))
-	require.NoError(t, s.vault.Load(nil))
+	require.NoError(t, s.Vault.Load(nil))
 	return s, h
 }

@@ -11,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
+	"github.com/capk3s/capk3s/plugin/internal/up/files"
 	"github.com/capk3s/capk3s/test/snapshotfile"
 	"github.com/capk3s/capk3s/test/taskhost"
 	"github.com/capk3s/capk3s/test/tier"
@@ -90,8 +91,8 @@ func TestUp_CancelsTheRecoveryOfAClusterThatItDidNotCreate(t *testing.T) {
 	s.up("-f ./lab.yaml --servers pi1,pi2")
 	s.write("snapshot", s.snapshot())
 	b := s.newestBackup()
-	b.remove("Secret", "lab-ssh-key")
-	require.NoError(t, s.clusterFiles().vault.Write(t.Context(), s.path("moved.age"), b.objects))
+	b.Remove("Secret", "lab-ssh-key")
+	require.NoError(t, s.clusterFiles().Vault.Write(t.Context(), s.path("moved.age"), b.Objects))
 	s.removeRecords()
 	for _, file := range s.backups() {
 		require.NoError(t, os.Remove(file))
@@ -195,7 +196,7 @@ func TestUp_KeepsBothGenerationsIfARecoveryIsRepeatedAfterItsHandOver(t *testing
 	s.hosts[0].Write(volumeFile, "the original")
 	s.writeTwoSnapshots()
 	s.attempt("--snapshot ./first")
-	s.addNode("pi1", s.hosts[0], corev1.Taint{Key: recoveryTaint, Effect: corev1.TaintEffectNoSchedule})
+	s.addNode("pi1", s.hosts[0], corev1.Taint{Key: files.RecoveryTaint, Effect: corev1.TaintEffectNoSchedule})
 	s.interrupt("--snapshot ./first", "Handing")
 	s.hosts[0].Write(volumeFile, "the first recovery's")
 	backups := s.backups()

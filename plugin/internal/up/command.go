@@ -2,7 +2,10 @@
 //
 // The command "up" restores a backup that it writes itself. That file is its only state: it has the keys, and a first Machine whose
 // claim is on the first host. Every step checks whether it is still needed, so the same command resumes after an interruption.
-// Start with mode.go and phases.go.
+//
+// Start with run.go, which runs the phases of the mode that mode.go selects. phases.go lists them, and steps.go gives each step its
+// inputs. The steps are in the packages below this one: preflight checks, clusterspec reads the manifest, members adds hosts and SSH keys,
+// and providers installs the providers. They share the cluster's files (package files) and the logins (package access).
 package up
 
 import (
@@ -18,6 +21,9 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/capk3s/capk3s/plugin/internal/cli"
+	"github.com/capk3s/capk3s/plugin/internal/up/clusterspec"
+	"github.com/capk3s/capk3s/plugin/internal/up/files"
+	"github.com/capk3s/capk3s/plugin/internal/up/monitor"
 )
 
 const (
@@ -75,7 +81,7 @@ the previous servers.`,
 				return err
 			}
 			defer r.end()
-			r.progress.useClock(c.Now)
+			r.progress.UseClock(c.Now)
 			if cli.IsInteractive(cmd) {
 				r.confirm = func(ctx context.Context) error { return cli.Confirm(ctx, cmd) }
 			}
@@ -84,7 +90,7 @@ the previous servers.`,
 			if err == nil && !r.dryRun {
 				err = r.printOutcome(*c)
 			}
-			err = r.progress.secrets.Error(err)
+			err = r.progress.Secrets.Error(err)
 			r.endLog(err)
 			return err
 		},
@@ -93,7 +99,7 @@ the previous servers.`,
 	flags.Var((*hostList)(&r.servers), "servers", "The hosts for the servers, separated by commas or lines. With an even number, one of them is a spare.")
 	flags.Var((*hostList)(&r.workers), "workers", "The hosts for the workers.")
 	flags.StringVar(&r.endpoint, "endpoint", "", "An unused IP address in the servers' subnet, or a load balancer as NAME[:PORT]. Defaults to the address of a single server.")
-	flags.StringVar(&r.version, "version", "", "The K3s version of a new cluster (default "+defaultVersion+"), or of a recovery (default: the newest that the cluster ran).")
+	flags.StringVar(&r.version, "version", "", "The K3s version of a new cluster (default "+clusterspec.DefaultVersion+"), or of a recovery (default: the newest that the cluster ran).")
 	flags.StringVarP(&r.manifest, "filename", "f", "", "The manifest of a new cluster, instead of the flavor existing-hosts. Use - for standard input.")
 	flags.BoolVar(&r.dryRun, "dry-run", false, "Print the phases, run the checks, and print the manifest of a new cluster. Changes nothing.")
 	flags.StringVar(&r.snapshot, "snapshot", "", "Recover the cluster from this local file, or from the snapshot of this name in its bucket.")
@@ -129,7 +135,7 @@ func (s *session) completeName(_ *cobra.Command, args []string, typed string) ([
 	if len(args) > 0 {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
-	clusters, err := clustersIn(s.directory)
+	clusters, err := files.ClustersIn(s.directory)
 	if err != nil {
 		cobra.CompErrorln(err.Error())
 	}
@@ -159,20 +165,20 @@ func checkName(args []string) error {
 func (r *run) upWithin(ctx context.Context, manifest io.Writer) error {
 	follower := cli.Follower{Timeout: r.timeout}
 	operation := cli.Operation{Name: "cluster " + r.name, State: func() string {
-		return strings.TrimSuffix(r.progress.latest(), ".") + ". " + r.resumeAdvice() + r.progress.log.hint()
+		return strings.TrimSuffix(r.progress.Latest(), ".") + ". " + r.resumeAdvice() + r.progress.Log.Hint()
 	}}
-	var stopped *stallError
+	var stopped *monitor.StallError
 	err := follower.Run(ctx, operation, func(ctx context.Context) error {
 		err := r.up(ctx, manifest)
-		stopped, _ = errors.AsType[*stallError](err)
+		stopped, _ = errors.AsType[*monitor.StallError](err)
 		return err
 	})
 	if r.blueprint != nil {
-		r.blueprint.hideSecrets(&r.progress.secrets)
+		r.blueprint.HideSecrets(&r.progress.Secrets)
 	}
 	switch {
 	case stopped != nil:
-		return fmt.Errorf("%w\n%s%s", stopped, strings.TrimSpace(r.resumeAdvice()+"\n"+stopped.wayOut), r.progress.log.hint())
+		return fmt.Errorf("%w\n%s%s", stopped, strings.TrimSpace(r.resumeAdvice()+"\n"+stopped.WayOut), r.progress.Log.Hint())
 	case err != nil && ctx.Err() != nil:
 		return errors.New("the command was interrupted. " + r.resumeAdvice())
 	}
@@ -190,5 +196,5 @@ func (r *run) resumeAdvice() string {
 	return advice
 }
 
-// namesHosts reports whether the command line has hosts. Otherwise they come from the backup.
+// NamesHosts reports whether the command line has hosts. Otherwise they come from the backup.
 func (o *options) namesHosts() bool { return len(o.servers)+len(o.workers) > 0 }

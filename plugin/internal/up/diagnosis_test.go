@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/capk3s/capk3s/plugin/internal/up/files"
 	"github.com/capk3s/capk3s/test/tier"
 )
 
@@ -41,5 +42,5 @@ func TestUp_AsksTheServersWhyTheEndpointIsSilent(t *testing.T) {
 	assert.Contains(t, s.refuse(""), "may still have the data")
 	s.routes.Store("192.0.2.12:22", route)
 	s.hosts[1].Remove(databaseFile[:strings.Index(databaseFile, "/member")])
-	assert.Contains(t, s.refuse(""), "run: clusterctl k3s up lab --snapshot "+snapshotBeside(s.backups()[1]))
+	assert.Contains(t, s.refuse(""), "run: clusterctl k3s up lab --snapshot "+files.SnapshotBeside(s.backups()[1]))
 }

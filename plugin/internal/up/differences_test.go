@@ -13,6 +13,8 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
+	"github.com/capk3s/capk3s/plugin/internal/up/clusterspec"
+	"github.com/capk3s/capk3s/plugin/internal/up/livecluster"
 	"github.com/capk3s/capk3s/test/programs"
 	"github.com/capk3s/capk3s/test/tier"
 )
@@ -50,12 +52,12 @@ func TestReportDifferences_NamesTheCommandThatAppliesTheChange(t *testing.T) {
 	upgrade := "clusterctl k3s upgrade lab --version v1.37.0+k3s1" + cluster
 
 	// A requested restart is not a part of the manifest.
-	require.NoError(t, mergePatch(t.Context(), env.Client, s.controlPlane(), `{"spec":{"rollout":{"after":"2026-01-01T00:00:00Z"}}}`))
-	for _, arguments := range []string{creation, "-f ./lab.yaml", "--version " + defaultVersion, ""} {
+	require.NoError(t, livecluster.MergePatch(t.Context(), env.Client, s.controlPlane(), `{"spec":{"rollout":{"after":"2026-01-01T00:00:00Z"}}}`))
+	for _, arguments := range []string{creation, "-f ./lab.yaml", "--version " + clusterspec.DefaultVersion, ""} {
 		assert.Empty(t, s.differences(arguments), arguments)
 	}
 	for arguments, want := range map[string]string{
-		"--version v1.37.0+k3s1":               "The version of the servers is " + defaultVersion + ". To upgrade, run: " + upgrade,
+		"--version v1.37.0+k3s1":               "The version of the servers is " + clusterspec.DefaultVersion + ". To upgrade, run: " + upgrade,
 		"--version v1.37.0+k3s1 --servers pi1": upgrade,
 		"--version v1.38.0+k3s1":               "Upgrade to each minor version in between first",
 		"--version v1.35.0+k3s1":               "a downgrade is not possible",
@@ -68,8 +70,8 @@ func TestReportDifferences_NamesTheCommandThatAppliesTheChange(t *testing.T) {
 		edits, want []string
 		applies     bool
 	}{
-		"newer version":  {[]string{defaultVersion, "v1.37.0+k3s1"}, []string{"MachineDeployment lab-md-0: spec.template.spec.version", upgrade}, false},
-		"older version":  {[]string{defaultVersion, "v1.35.0+k3s1"}, []string{"lab-control-plane: spec.version", "a downgrade is not possible"}, false},
+		"newer version":  {[]string{clusterspec.DefaultVersion, "v1.37.0+k3s1"}, []string{"MachineDeployment lab-md-0: spec.template.spec.version", upgrade}, false},
+		"older version":  {[]string{clusterspec.DefaultVersion, "v1.35.0+k3s1"}, []string{"lab-control-plane: spec.version", "a downgrade is not possible"}, false},
 		"changed Secret": {[]string{"first-password", "second-password"}, []string{"Secret registry: data.password\n"}, true},
 		"new object":     {[]string{"name: registry", "name: mirror"}, []string{"Secret mirror: not in the cluster"}, true},
 		"unknown field":  {[]string{"disableCloudController", "disableCloud"}, []string{"is invalid", "unknown field"}, false},
@@ -86,8 +88,8 @@ func TestReportDifferences_NamesTheCommandThatAppliesTheChange(t *testing.T) {
 	}
 
 	workers := &clusterv1.MachineDeployment{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: "lab-md-0"}}
-	require.NoError(t, mergePatch(t.Context(), env.Client, workers, `{"spec":{"template":{"spec":{"version":"v1.35.0+k3s1"}}}}`))
-	assert.Contains(t, s.differences("--version "+defaultVersion), "The version of the workers of MachineDeployment lab-md-0 is v1.35.0+k3s1. To upgrade")
+	require.NoError(t, livecluster.MergePatch(t.Context(), env.Client, workers, `{"spec":{"template":{"spec":{"version":"v1.35.0+k3s1"}}}}`))
+	assert.Contains(t, s.differences("--version "+clusterspec.DefaultVersion), "The version of the workers of MachineDeployment lab-md-0 is v1.35.0+k3s1. To upgrade")
 }
 
 func TestReportDifferences_AdviceKeepsTheReplicasAndTheImportCommand(t *testing.T) {

@@ -16,6 +16,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/plugin/internal/cli"
 	"github.com/capk3s/capk3s/plugin/internal/output"
+	"github.com/capk3s/capk3s/plugin/internal/up/access"
+	"github.com/capk3s/capk3s/plugin/internal/up/files"
 )
 
 // teardown is one call of "down".
@@ -24,8 +26,8 @@ type teardown struct {
 	yes, dryRun bool
 	timeout     time.Duration
 
-	blueprint      *blueprint
-	authorizations *authorizations
+	blueprint      *files.Blueprint
+	authorizations *files.Authorizations
 
 	// managed lists the other Clusters in the cluster, as NAMESPACE/NAME.
 	managed []string
@@ -73,24 +75,24 @@ The exit code is 1 unless each host was verified to be clean, and after --timeou
 
 func (t *teardown) down(ctx context.Context, confirm func() error) (*removal, error) {
 	if !t.dryRun {
-		if err := t.files.lockFiles(); err != nil {
+		if err := t.files.LockFiles(); err != nil {
 			return nil, err
 		}
 	}
 	if err := t.load(ctx); err != nil {
 		return nil, err
 	}
-	result := &removal{Cluster: t.name, Erased: []string{}, giveUp: t.authorizations.giveUpAdvice()}
+	result := &removal{Cluster: t.name, Erased: []string{}, giveUp: t.authorizations.GiveUpAdvice()}
 	reachable := t.inspectHosts(ctx, result)
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
 	}
-	erased := slices.DeleteFunc(slices.Clone(reachable), func(h *host) bool { return !t.isOwn(h) })
+	erased := slices.DeleteFunc(slices.Clone(reachable), func(h *access.Host) bool { return !t.isOwn(h) })
 	t.printPlan(reachable, erased)
 	if t.dryRun {
 		result.DryRun = true
 		for _, h := range erased {
-			result.Erased = append(result.Erased, h.name)
+			result.Erased = append(result.Erased, h.Name)
 		}
 		return result, nil
 	}
@@ -103,12 +105,12 @@ func (t *teardown) down(ctx context.Context, confirm func() error) (*removal, er
 	// A connection ends only with the context of its login, so each host must log in again.
 	if t.timeout > 0 {
 		for _, h := range reachable {
-			h.disconnect()
+			h.Disconnect()
 		}
 	}
 	follower := cli.Follower{Timeout: t.timeout}
 	operation := cli.Operation{Name: "removal of cluster " + t.name, EndsWithCommand: true, State: func() string {
-		return strings.TrimSpace(t.progress.latest() + "\nTo continue, run the same command in this directory")
+		return strings.TrimSpace(t.progress.Latest() + "\nTo continue, run the same command in this directory")
 	}}
 	var removed *removal
 	err := follower.Run(ctx, operation, func(ctx context.Context) error {
@@ -122,18 +124,18 @@ func (t *teardown) down(ctx context.Context, confirm func() error) (*removal, er
 }
 
 // remove cleans and verifies the reachable hosts, whose K3s is stopped, and records the outcome in result.
-func (t *teardown) remove(ctx context.Context, reachable, erased []*host, result *removal) error {
-	clean := result.keep(reachable, t.progress, func(h *host) error { return t.clean(ctx, h, slices.Contains(erased, h)) })
+func (t *teardown) remove(ctx context.Context, reachable, erased []*access.Host, result *removal) error {
+	clean := result.keep(reachable, t.progress, func(h *access.Host) error { return t.clean(ctx, h, slices.Contains(erased, h)) })
 	for _, h := range clean {
-		t.authorizations.setState(h.spec, cleaned)
+		t.authorizations.SetState(h.Spec, files.Cleaned)
 		if slices.Contains(erased, h) {
-			result.Erased = append(result.Erased, h.name)
+			result.Erased = append(result.Erased, h.Name)
 		}
 	}
 	if result.isComplete() {
-		t.authorizations.clear()
+		t.authorizations.Clear()
 	}
-	if err := errors.Join(t.authorizations.save(), ctx.Err()); err != nil {
+	if err := errors.Join(t.authorizations.Save(), ctx.Err()); err != nil {
 		return err
 	}
 	t.verify(ctx, clean, result)
@@ -144,23 +146,23 @@ func (t *teardown) remove(ctx context.Context, reachable, erased []*host, result
 }
 
 // inspectHosts returns the reachable hosts. It drops an unreachable one that an earlier command has cleaned, or the user has given up.
-func (t *teardown) inspectHosts(ctx context.Context, result *removal) (reachable []*host) {
+func (t *teardown) inspectHosts(ctx context.Context, result *removal) (reachable []*access.Host) {
 	all := slices.Clone(t.hosts)
-	for i, err := range errorsOnEach(all, func(h *host) error { return h.inspect(ctx) }) {
+	for i, err := range access.ErrorsOnEach(all, func(h *access.Host) error { return h.Inspect(ctx) }) {
 		switch h := all[i]; {
 		case err == nil:
 			reachable = append(reachable, h)
-		case t.authorizations.hasState(h.spec, cleaned, gone):
-			t.hosts = slices.DeleteFunc(t.hosts, func(other *host) bool { return other == h })
+		case t.authorizations.HasState(h.Spec, files.Cleaned, files.Gone):
+			t.hosts = slices.DeleteFunc(t.hosts, func(other *access.Host) bool { return other == h })
 		default:
-			t.progress.say(h.name, "%v", err)
+			t.progress.Say(h.Name, "%v", err)
 			result.addRemaining(h)
 		}
 	}
 	return reachable
 }
 
-func (t *teardown) printPlan(reachable, erased []*host) {
+func (t *teardown) printPlan(reachable, erased []*access.Host) {
 	fmt.Fprintf(t.progress, "This removes cluster %s and all its data, including its volumes and the snapshots on its servers.\n", t.name)
 	for _, h := range t.hosts {
 		fate := "only the cluster's SSH key and image are removed"
@@ -169,113 +171,113 @@ func (t *teardown) printPlan(reachable, erased []*host) {
 			fate = "is skipped, and keeps its data and the cluster's keys"
 		case slices.Contains(erased, h):
 			fate = "is ERASED"
-		case h.HasPrevious && h.report.Claim == "":
+		case h.HasPrevious && h.Report.Claim == "":
 			fate = "keeps the data that the recovery of a different cluster has set aside; only the cluster's SSH key is removed"
-		case h.report.Claim != "":
-			fate = "keeps the data of machine " + h.owner() + "; only the cluster's SSH key is removed"
+		case h.Report.Claim != "":
+			fate = "keeps the data of machine " + h.Owner() + "; only the cluster's SSH key is removed"
 		}
-		fmt.Fprintf(t.progress, "  %s (%s): %s\n", h.name, h.spec.Address, fate)
+		fmt.Fprintf(t.progress, "  %s (%s): %s\n", h.Name, h.Spec.Address, fate)
 	}
 	if len(t.managed) > 0 {
 		fmt.Fprintf(t.progress, "This also DESTROYS the token and the CAs of these Clusters, which it manages, and which its backups do not contain: %s.\n"+
 			"First move them to a different management cluster, or run for each: clusterctl k3s backup NAME -n NAMESPACE --kubeconfig %s\n",
-			strings.Join(t.managed, ", "), output.ShellWords(t.files.kubeconfigFile()))
+			strings.Join(t.managed, ", "), output.ShellWords(t.files.KubeconfigFile()))
 	}
 }
 
 // isOwn also accepts a claim that an unfinished recovery has released or set aside, and one that is too new to have a CA.
-func (t *teardown) isOwn(h *host) bool {
+func (t *teardown) isOwn(h *access.Host) bool {
 	b := t.blueprint
 	var recorded string
-	if object := named(b.hosts, h.name); object != nil {
+	if object := files.Named(b.Hosts, h.Name); object != nil {
 		recorded = claim.Of(object).ID
 	}
-	isRecorded := recorded != "" && slices.Contains([]string{h.report.Claim, h.PreviousClaim}, recorded)
-	isJoining := h.report.Claim != "" && h.membership.ClusterID == b.id() && len(h.ServerCA) == 0 && len(t.managed) == 0
-	return isRecorded || isJoining || h.belongsTo(b) || h.hasAttemptOf(b)
+	isRecorded := recorded != "" && slices.Contains([]string{h.Report.Claim, h.PreviousClaim}, recorded)
+	isJoining := h.Report.Claim != "" && h.Membership.ClusterID == b.ID() && len(h.ServerCA) == 0 && len(t.managed) == 0
+	return isRecorded || isJoining || h.BelongsTo(b) || h.HasAttemptOf(b)
 }
 
 // stop records the hosts, which the cluster can no longer name afterwards. It stops all providers, because they would claim a cleaned host
 // again.
-func (t *teardown) stop(ctx context.Context, reachable, erased []*host) error {
+func (t *teardown) stop(ctx context.Context, reachable, erased []*access.Host) error {
 	b := t.blueprint
 	for _, h := range reachable {
-		t.authorizations.add(h.name, h.spec, h.trust.File(), append(h.membership.KeysOf(b.id()), b.publicKey())...)
+		t.authorizations.Add(h.Name, h.Spec, h.Trust.File(), append(h.Membership.KeysOf(b.ID()), b.PublicKey())...)
 	}
-	if err := t.authorizations.save(); err != nil {
+	if err := t.authorizations.Save(); err != nil {
 		return err
 	}
-	confirmed := map[*host]string{}
+	confirmed := map[*access.Host]string{}
 	for _, h := range erased {
-		confirmed[h] = h.report.Claim
+		confirmed[h] = h.Report.Claim
 	}
 	// A command of a different cluster may go on using its own hosts.
-	own := slices.DeleteFunc(slices.Clone(reachable), func(h *host) bool { return h.membership.ClusterID != b.id() && !slices.Contains(erased, h) })
-	if err := t.reservations.reserve(ctx, own); err != nil {
+	own := slices.DeleteFunc(slices.Clone(reachable), func(h *access.Host) bool { return h.Membership.ClusterID != b.ID() && !slices.Contains(erased, h) })
+	if err := t.reservations.Reserve(ctx, own); err != nil {
 		return err
 	}
-	if err := onEach(erased, func(h *host) error {
-		if h.report.Claim != "" && h.report.Claim != confirmed[h] {
+	if err := access.OnEach(erased, func(h *access.Host) error {
+		if h.Report.Claim != "" && h.Report.Claim != confirmed[h] {
 			return errors.New("its claim has changed since the check. Run the command again")
 		}
 		return nil
 	}); err != nil {
 		return err
 	}
-	return onEach(erased, func(h *host) error {
-		t.progress.say(h.name, "Stopping K3s")
-		return h.shell().StopK3s(ctx, h.report.Claim, "*")
+	return access.OnEach(erased, func(h *access.Host) error {
+		t.progress.Say(h.Name, "Stopping K3s")
+		return h.Shell().StopK3s(ctx, h.Report.Claim, "*")
 	})
 }
 
 // clean revokes the key only from a host that is verified to have no data of the cluster, because a second command may need that key.
-func (t *teardown) clean(ctx context.Context, h *host, erase bool) error {
+func (t *teardown) clean(ctx context.Context, h *access.Host, erase bool) error {
 	if erase {
-		t.progress.say(h.name, "Erasing the host")
-		if err := h.erasePrevious(ctx); err != nil {
+		t.progress.Say(h.Name, "Erasing the host")
+		if err := h.ErasePrevious(ctx); err != nil {
 			return err
 		}
-		if err := h.erase(ctx, h.report.Claim); err != nil {
+		if err := h.Erase(ctx, h.Report.Claim); err != nil {
 			return err
 		}
 	}
-	if err := h.inspect(ctx); err != nil {
+	if err := h.Inspect(ctx); err != nil {
 		return err
 	}
-	if hasData := h.report.Claim != "" || h.HasPrevious; hasData && t.isOwn(h) {
+	if hasData := h.Report.Claim != "" || h.HasPrevious; hasData && t.isOwn(h) {
 		return errors.New("the cluster has claimed it since the check. Run the command again")
 	}
-	removed, err := h.changeKeys(ctx, t.blueprint.leave, t.authorizations.keysOn(h.spec)...)
+	removed, err := h.ChangeKeys(ctx, t.blueprint.Leave, t.authorizations.KeysOn(h.Spec)...)
 	if removed {
-		t.progress.say(h.name, "Removed the cluster's SSH key")
+		t.progress.Say(h.Name, "Removed the cluster's SSH key")
 	}
 	return err
 }
 
 // verify looks for what is left after the hosts were cleaned: a server that no file names, and data for which a backup is still needed.
-func (t *teardown) verify(ctx context.Context, clean []*host, result *removal) {
+func (t *teardown) verify(ctx context.Context, clean []*access.Host, result *removal) {
 	b := t.blueprint
-	if b.hasServerCA(t.serverCA(ctx, k3s.EndpointOf(b.cluster))) && len(result.Remaining) == 0 {
-		result.RespondingEndpoint = k3s.EndpointOf(b.cluster).String()
+	if b.HasServerCA(t.serverCA(ctx, k3s.EndpointOf(b.Cluster))) && len(result.Remaining) == 0 {
+		result.RespondingEndpoint = k3s.EndpointOf(b.Cluster).String()
 	}
 	if !result.isComplete() {
 		return
 	}
-	t.files.releaseEndpoint(b)
-	files, _, err := t.files.listBackups()
+	t.files.ReleaseEndpoint(b)
+	files, _, err := t.files.ListBackups()
 	if err != nil {
 		result.keepFiles = "the directory could not be read"
 	}
 	for _, file := range files {
-		other, err := t.files.readBackupWith(ctx, file, io.Discard)
+		other, err := t.files.ReadBackup(ctx, file, io.Discard)
 		switch {
 		case err != nil:
 			result.keepFiles = file + " could not be read, and may belong to a different cluster"
-		case !other.isSameCluster(b):
+		case !other.IsSameCluster(b):
 			result.keepFiles = fmt.Sprintf("%s belongs to a different cluster of this name. To remove that one, run: clusterctl k3s down %s", file,
 				output.ShellWords(t.name, "--backup", file))
 			for _, h := range clean {
-				if h.belongsTo(other) {
+				if h.BelongsTo(other) {
 					result.addRemaining(h)
 				}
 			}
@@ -284,8 +286,8 @@ func (t *teardown) verify(ctx context.Context, clean []*host, result *removal) {
 			}
 		}
 	}
-	kept := slices.DeleteFunc(slices.Clone(clean), func(h *host) bool { return h.report.Claim == "" && !h.HasPrevious })
+	kept := slices.DeleteFunc(slices.Clone(clean), func(h *access.Host) bool { return h.Report.Claim == "" && !h.HasPrevious })
 	if len(kept) > 0 {
-		result.keepFiles = cmp.Or(result.keepFiles, "these hosts have data that the command could not attribute to it: "+namesOf(kept))
+		result.keepFiles = cmp.Or(result.keepFiles, "these hosts have data that the command could not attribute to it: "+access.NamesOf(kept))
 	}
 }

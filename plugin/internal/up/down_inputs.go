@@ -15,11 +15,14 @@ import (
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/plugin/internal/target"
+	"github.com/capk3s/capk3s/plugin/internal/up/access"
+	"github.com/capk3s/capk3s/plugin/internal/up/files"
+	"github.com/capk3s/capk3s/plugin/internal/up/livecluster"
 )
 
 // load finds the hosts in the backup, in the cluster, and in the record of authorizations, which also has those that have left.
 func (t *teardown) load(ctx context.Context) error {
-	newest, err := t.files.newestBackup()
+	newest, err := t.files.NewestBackup()
 	file := cmp.Or(t.backupFile, newest)
 	if err != nil || file == "" {
 		return cmp.Or(err, errors.New("the cluster's backup is missing: run the command in its directory, or name it with --backup"))
@@ -28,41 +31,41 @@ func (t *teardown) load(ctx context.Context) error {
 		return err
 	}
 	b := t.blueprint
-	if b.clusterKey() == nil {
+	if b.ClusterKey() == nil {
 		return fmt.Errorf("the cluster in %s was not created by clusterctl k3s up. Delete it in a management cluster; see "+manual, file)
 	}
-	if t.authorizations, err = t.files.loadAuthorizations(ctx, b); err != nil {
+	if t.authorizations, err = t.files.LoadAuthorizations(ctx, b); err != nil {
 		return err
 	}
 	if err := t.addLiveObjects(ctx); err != nil {
 		return err
 	}
-	t.authorizations.addHostsOf(b)
+	t.authorizations.AddHostsOf(b)
 	return t.addHosts()
 }
 
 func (t *teardown) addHosts() error {
 	b := t.blueprint
-	for _, object := range b.ownHosts() {
-		h, err := t.access.hostOf(b, object)
+	for _, object := range b.OwnHosts() {
+		h, err := t.access.HostOf(b, object)
 		if err != nil {
 			return fmt.Errorf("nothing was changed, because host %s cannot be used: %w", object.Name, err)
 		}
-		if t.authorizations.hasMoved(h.name, h.spec, h.trust.File()) {
+		if t.authorizations.HasMoved(h.Name, h.Spec, h.Trust.File()) {
 			continue
 		}
 		t.hosts = append(t.hosts, h)
 		// The user can give up only a host that has an entry.
-		if len(t.authorizations.keysOn(h.spec)) == 0 {
-			t.authorizations.add(h.name, h.spec, h.trust.File(), b.publicKey())
+		if len(t.authorizations.KeysOn(h.Spec)) == 0 {
+			t.authorizations.Add(h.Name, h.Spec, h.Trust.File(), b.PublicKey())
 		}
 	}
-	for _, login := range t.authorizations.logins() {
-		h, err := t.access.hostFor(b, login)
+	for _, login := range t.authorizations.Logins() {
+		h, err := t.access.HostFor(b, login)
 		if err != nil {
-			return fmt.Errorf("nothing was changed, because host %s in %s cannot be used: %w", login.Host, t.authorizations.file, err)
+			return fmt.Errorf("nothing was changed, because host %s in %s cannot be used: %w", login.Host, t.authorizations.File, err)
 		}
-		if i := slices.IndexFunc(t.hosts, func(known *host) bool { return login.isFor(known.spec) }); i < 0 {
+		if i := slices.IndexFunc(t.hosts, func(known *access.Host) bool { return login.IsFor(known.Spec) }); i < 0 {
 			t.hosts = append(t.hosts, h)
 		}
 	}
@@ -74,25 +77,25 @@ func (t *teardown) addLiveObjects(ctx context.Context) error {
 	b := t.blueprint
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
-	if !b.sharesRoot(t.serverCA(ctx, k3s.EndpointOf(b.cluster))) || !fileExists(t.files.kubeconfigFile()) {
-		t.progress.say(t.name, "The cluster is not reachable, so only the hosts in its files are known")
+	if !b.SharesRoot(t.serverCA(ctx, k3s.EndpointOf(b.Cluster))) || !files.Exists(t.files.KubeconfigFile()) {
+		t.progress.Say(t.name, "The cluster is not reachable, so only the hosts in its files are known")
 		return nil
 	}
-	if err := t.files.checkKubeconfigFile(b); err != nil {
+	if err := t.files.CheckKubeconfigFile(b); err != nil {
 		return err
 	}
-	m, err := t.connectToCluster(b.cluster.Namespace)
+	m, err := t.connectToCluster(b.Cluster.Namespace)
 	if err != nil {
 		return err
 	}
 	clusters := &clusterv1.ClusterList{}
-	if err := m.List(ctx, clusters); ignoreAbsent(err) != nil {
-		t.progress.warn("only the hosts in the cluster's files are known, because its API has failed: %v", err)
+	if err := m.List(ctx, clusters); livecluster.IgnoreAbsent(err) != nil {
+		t.progress.Warn("only the hosts in the cluster's files are known, because its API has failed: %v", err)
 		return nil
 	}
 	var hasOwn bool
 	for _, cluster := range clusters.Items {
-		if key := client.ObjectKeyFromObject(&cluster); key == client.ObjectKeyFromObject(b.cluster) {
+		if key := client.ObjectKeyFromObject(&cluster); key == client.ObjectKeyFromObject(b.Cluster) {
 			hasOwn = true
 		} else {
 			t.managed = append(t.managed, key.String())
@@ -101,10 +104,10 @@ func (t *teardown) addLiveObjects(ctx context.Context) error {
 	switch {
 	case hasOwn:
 		return t.addLiveHosts(ctx, m)
-	case b.unfinished():
-		t.progress.say(t.name, "The cluster does not manage itself yet, so only the hosts in its files are known")
+	case b.Unfinished():
+		t.progress.Say(t.name, "The cluster does not manage itself yet, so only the hosts in its files are known")
 	default:
-		t.progress.warn("the cluster no longer has its own Cluster, so only the hosts in its files are known. If you have moved that object, delete it in " +
+		t.progress.Warn("the cluster no longer has its own Cluster, so only the hosts in its files are known. If you have moved that object, delete it in " +
 			"its management cluster instead")
 	}
 	return nil
@@ -112,25 +115,25 @@ func (t *teardown) addLiveObjects(ctx context.Context) error {
 
 func (t *teardown) addLiveHosts(ctx context.Context, m *target.Management) error {
 	b := t.blueprint
-	live, err := readCluster(ctx, m, t.name)
+	live, err := livecluster.Read(ctx, m, t.name)
 	if err != nil {
-		t.progress.warn("only the hosts in the cluster's files are known, because its objects could not be read")
+		t.progress.Warn("only the hosts in the cluster's files are known, because its objects could not be read")
 		return nil //nolint:nilerr // The command must also remove a damaged cluster.
 	}
-	for i := range live.sshMachines.Items {
-		err = cmp.Or(err, b.put(&live.sshMachines.Items[i]))
+	for i := range live.SSHMachines.Items {
+		err = cmp.Or(err, b.Put(&live.SSHMachines.Items[i]))
 	}
-	if err = cmp.Or(err, b.reload()); err != nil {
+	if err = cmp.Or(err, b.Reload()); err != nil {
 		return err
 	}
-	for i := range live.hosts.Items {
-		object, secret := &live.hosts.Items[i], &corev1.Secret{}
+	for i := range live.Hosts.Items {
+		object, secret := &live.Hosts.Items[i], &corev1.Secret{}
 		// Only the machines say which claims are the cluster's, because a different cluster may use the same pool.
 		object.Annotations = nil
-		if b.usesPool(object.Spec.Pool) && m.Get(ctx, client.ObjectKey{Namespace: object.Namespace, Name: object.Spec.SecretName}, secret) == nil {
-			err = cmp.Or(err, b.put(object, secret))
-			t.authorizations.follow(object, secret.Data[infrav1.KnownHostsKey])
+		if b.UsesPool(object.Spec.Pool) && m.Get(ctx, client.ObjectKey{Namespace: object.Namespace, Name: object.Spec.SecretName}, secret) == nil {
+			err = cmp.Or(err, b.Put(object, secret))
+			t.authorizations.Follow(object, secret.Data[infrav1.KnownHostsKey])
 		}
 	}
-	return cmp.Or(err, b.reload())
+	return cmp.Or(err, b.Reload())
 }

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"github.com/capk3s/capk3s/plugin/internal/output"
+	"github.com/capk3s/capk3s/plugin/internal/up/access"
+	"github.com/capk3s/capk3s/plugin/internal/up/progress"
 )
 
 // removal is the output of "down".
@@ -30,21 +32,21 @@ type removal struct {
 
 func (r *removal) isComplete() bool { return len(r.Remaining) == 0 && r.RespondingEndpoint == "" }
 
-func (r *removal) addRemaining(h *host) {
-	if !slices.Contains(r.Remaining, h.name) {
-		r.Remaining = append(r.Remaining, h.name)
+func (r *removal) addRemaining(h *access.Host) {
+	if !slices.Contains(r.Remaining, h.Name) {
+		r.Remaining = append(r.Remaining, h.Name)
 	}
 }
 
 // keep calls a function for each host, and returns those for which it succeeds. It reports the others as remaining.
-func (r *removal) keep(all []*host, progress *progress, do func(*host) error) (succeeded []*host) {
-	errs := errorsOnEach(all, do)
+func (r *removal) keep(all []*access.Host, progress *progress.Printer, do func(*access.Host) error) (succeeded []*access.Host) {
+	errs := access.ErrorsOnEach(all, do)
 	for i, h := range all {
 		if errs[i] == nil {
 			succeeded = append(succeeded, h)
 			continue
 		}
-		progress.say(h.name, "%v", errs[i])
+		progress.Say(h.Name, "%v", errs[i])
 		r.addRemaining(h)
 	}
 	return succeeded
@@ -63,7 +65,7 @@ func (r *removal) Text(to io.Writer) error {
 		}
 	case r.RespondingEndpoint != "":
 		fmt.Fprintf(w, "Cluster %s is not completely removed. A server that its files do not name still responds at %s.\n"+
-			"Keep its files. Run the command in the directory from which that server was added, or see %s\n", r.Cluster, r.RespondingEndpoint, freeHostProcedure)
+			"Keep its files. Run the command in the directory from which that server was added, or see %s\n", r.Cluster, r.RespondingEndpoint, access.FreeHostProcedure)
 	case r.keepFiles != "":
 		fmt.Fprintf(w, "Removed cluster %s.\n", r.Cluster)
 	default:

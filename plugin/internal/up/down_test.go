@@ -16,6 +16,7 @@ import (
 
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/plugin/internal/cli"
+	"github.com/capk3s/capk3s/plugin/internal/up/access"
 	"github.com/capk3s/capk3s/test/tier"
 )
 
@@ -165,20 +166,20 @@ func TestBelongsTo_DistinguishesClustersWhoseCAsShareARoot(t *testing.T) {
 	s := newSite(t, 1)
 	s.interrupt("-f ./lab.yaml --servers pi1", "Wrote the cluster's keys")
 	b := s.readBackup(s.backups()[0])
-	own := parseCertificates(t, b.serverCA())
-	sibling := parseCertificates(t, b.data("lab-etcd", corev1.TLSCertKey))[0]
+	own := parseCertificates(t, b.ServerCA())
+	sibling := parseCertificates(t, b.Data("lab-etcd", corev1.TLSCertKey))[0]
 	bundle, err := cert.EncodeCertificates(sibling, own[len(own)-1])
 	require.NoError(t, err)
-	h := &host{report: hostops.Report{Claim: "newer than the backup"}, Description: hostops.Description{ServerCA: bundle}}
-	assert.True(t, h.belongsTo(b), "a generated root belongs to one cluster, whose CAs may have been rotated")
+	h := &access.Host{Report: hostops.Report{Claim: "newer than the backup"}, Description: hostops.Description{ServerCA: bundle}}
+	assert.True(t, h.BelongsTo(b), "a generated root belongs to one cluster, whose CAs may have been rotated")
 
-	b.remove("Secret", "lab-root")
-	require.NoError(t, b.reload())
-	assert.False(t, h.belongsTo(b), "a supplied root")
-	h.ServerCA = b.serverCA()
-	assert.True(t, h.belongsTo(b))
-	h.membership.ClusterID = "different"
-	assert.False(t, h.belongsTo(b), "the same supplied CAs")
+	b.Remove("Secret", "lab-root")
+	require.NoError(t, b.Reload())
+	assert.False(t, h.BelongsTo(b), "a supplied root")
+	h.ServerCA = b.ServerCA()
+	assert.True(t, h.BelongsTo(b))
+	h.Membership.ClusterID = "different"
+	assert.False(t, h.BelongsTo(b), "the same supplied CAs")
 }
 
 func TestDown_ChangesNothingInADryRunOrAfterItsTimeout(t *testing.T) {

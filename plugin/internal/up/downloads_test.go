@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/capk3s/capk3s/internal/existinghosts"
+	"github.com/capk3s/capk3s/plugin/internal/up/providers"
 	"github.com/capk3s/capk3s/test/programs"
 )
 
@@ -22,7 +23,7 @@ func (s *site) writeRepositories() {
 	s.write("cert-manager/v1.21.1/cert-manager.yaml", namespace)
 	config := "cert-manager: {version: v1.21.1, url: " + s.path("cert-manager/v1.21.1/cert-manager.yaml") + "}\nproviders:\n"
 	for _, p := range []struct{ name, kind, directory string }{
-		{"cluster-api", "CoreProvider", "cluster-api/" + clusterAPIVersion},
+		{"cluster-api", "CoreProvider", "cluster-api/" + providers.ClusterAPIVersion},
 		{"k3s", "BootstrapProvider", "bootstrap-k3s/v0.9.0-dev"},
 		{"k3s", "ControlPlaneProvider", "control-plane-k3s/v0.9.0-dev"},
 		{"k3s", "InfrastructureProvider", "infrastructure-k3s/v0.9.0-dev"},
@@ -56,7 +57,7 @@ func TestUp_FetchesEveryManifestWithTheRealClusterctlBeforeAnyChange(t *testing.
 	assert.NotContains(t, output, "would fail")
 
 	before := s.hostFiles()
-	for _, file := range []string{"cert-manager/v1.21.1/cert-manager.yaml", "cluster-api/" + clusterAPIVersion + "/components.yaml"} {
+	for _, file := range []string{"cert-manager/v1.21.1/cert-manager.yaml", "cluster-api/" + providers.ClusterAPIVersion + "/components.yaml"} {
 		s.writeRepositories()
 		require.NoError(t, os.Remove(s.path(file)))
 		_, err = up("")

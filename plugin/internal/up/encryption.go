@@ -15,6 +15,7 @@ import (
 	"github.com/capk3s/capk3s/internal/spec/encryption"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/plugin/internal/up/encrypt"
+	"github.com/capk3s/capk3s/plugin/internal/up/livecluster"
 )
 
 const encryptionPrompt = `Cluster %s stores its Secrets in clear text, including its token, its CA keys and its SSH key.
@@ -25,7 +26,7 @@ some servers cannot read Secrets for a few minutes. Suspend any tool that applie
 // offerEncryption encrypts the Secrets of a cluster that stores them in clear text, if the user confirms that. It follows the backup,
 // so that neither a prompt nor a refusal keeps new hosts out of that file.
 func (r *run) offerEncryption(ctx context.Context) error {
-	switch spec := r.written.recordedSpec(); {
+	switch spec := r.written.RecordedSpec(); {
 	case encryption.Enabled(spec) || k3s.UsesDatastore(spec):
 		return nil
 	case !encrypt.IsWanted(spec) && r.yes:
@@ -33,7 +34,7 @@ func (r *run) offerEncryption(ctx context.Context) error {
 	case !encrypt.IsWanted(spec):
 		return nil
 	case !r.yes && r.confirm == nil:
-		r.progress.say(r.name, "To encrypt the cluster's Secrets, run this command on a terminal, or add --yes")
+		r.progress.Say(r.name, "To encrypt the cluster's Secrets, run this command on a terminal, or add --yes")
 		return nil
 	}
 	procedure, err := r.checkEncryption(ctx)
@@ -41,7 +42,7 @@ func (r *run) offerEncryption(ctx context.Context) error {
 	case err != nil && r.yes:
 		return fmt.Errorf("the Secrets cannot be encrypted, because %w. Correct that, or remove --yes", err)
 	case err != nil:
-		r.progress.warn("the Secrets cannot be encrypted, because %v", err)
+		r.progress.Warn("the Secrets cannot be encrypted, because %v", err)
 		return ctx.Err()
 	case !r.yes:
 		fmt.Fprintf(r.progress, encryptionPrompt, r.name)
@@ -50,7 +51,7 @@ func (r *run) offerEncryption(ctx context.Context) error {
 		}
 	}
 	// The cluster can have changed during the prompt.
-	if err := errors.Join(r.reservations.reserve(ctx, r.hosts), procedure.Check(ctx)); err != nil {
+	if err := errors.Join(r.reservations.Reserve(ctx, r.hosts), procedure.Check(ctx)); err != nil {
 		return fmt.Errorf("the Secrets were not encrypted, because %w", err)
 	}
 	if err := r.runEncryption(ctx, procedure); err != nil {
@@ -77,9 +78,9 @@ func (r *run) checkEncryption(ctx context.Context) (*encrypt.Procedure, error) {
 
 // resumeEncryption precedes every phase that reads a Secret, because some servers may lack the key. The user has already confirmed it.
 func (r *run) resumeEncryption(ctx context.Context) error {
-	var live *liveCluster
+	var live *livecluster.State
 	err := r.await(ctx, "Reading the cluster", func() (err error) {
-		live, err = readCluster(ctx, r.client, r.name)
+		live, err = livecluster.Read(ctx, r.client, r.name)
 		return err
 	})
 	if err != nil || !encrypt.IsUnfinished(live.KThrees()) {
@@ -94,19 +95,19 @@ func (r *run) resumeEncryption(ctx context.Context) error {
 }
 
 // encryptionOf returns an error unless the command has the host of each server.
-func (r *run) encryptionOf(live *liveCluster) (*encrypt.Procedure, error) {
-	procedure := &encrypt.Procedure{Client: r.client, ControlPlane: client.ObjectKeyFromObject(live.KThrees()), Warn: r.progress.warn}
-	for i := range live.machines.Items {
-		machine := &live.machines.Items[i]
-		if !isServer(machine) || localvolume.IsRetired(machine) {
+func (r *run) encryptionOf(live *livecluster.State) (*encrypt.Procedure, error) {
+	procedure := &encrypt.Procedure{Client: r.client, ControlPlane: client.ObjectKeyFromObject(live.KThrees()), Warn: r.progress.Warn}
+	for i := range live.Machines.Items {
+		machine := &live.Machines.Items[i]
+		if !livecluster.IsServer(machine) || localvolume.IsRetired(machine) {
 			continue
 		}
-		h := r.hosts.find(live.hostWith(machine.Spec.ProviderID))
+		h := r.hosts.Find(live.HostWith(machine.Spec.ProviderID))
 		if h == nil {
 			return nil, fmt.Errorf("the host of Machine %s is not in --servers", machine.Name)
 		}
-		operations := hostops.Encryption{Shell: h.shell(), Claim: machine.Spec.ProviderID, Port: r.blueprint.serverPort()}
-		procedure.Servers = append(procedure.Servers, encrypt.Server{Host: operations, Name: h.name})
+		operations := hostops.Encryption{Shell: h.Shell(), Claim: machine.Spec.ProviderID, Port: r.blueprint.ServerPort()}
+		procedure.Servers = append(procedure.Servers, encrypt.Server{Host: operations, Name: h.Name})
 	}
 	if len(procedure.Servers) == 0 {
 		return nil, errors.New("the cluster has no Machine of a server")
@@ -114,20 +115,20 @@ func (r *run) encryptionOf(live *liveCluster) (*encrypt.Procedure, error) {
 	slices.SortFunc(procedure.Servers, func(a, b encrypt.Server) int { return cmp.Compare(a.Name, b.Name) })
 	procedure.Await = func(ctx context.Context, state string, attempt func() error) error {
 		// The procedure can outlast a reservation. A server that does not respond fails the attempt too.
-		_ = r.reservations.reserve(ctx, r.hosts.servers())
+		_ = r.reservations.Reserve(ctx, r.hosts.Servers())
 		return r.await(ctx, state, attempt)
 	}
 	return procedure, nil
 }
 
 func (r *run) runEncryption(ctx context.Context, procedure *encrypt.Procedure) error {
-	r.progress.log.open()
+	r.progress.Log.Open()
 	r.encrypts = true
 	if err := procedure.Run(ctx); err != nil {
 		return err
 	}
 	r.encrypts = false
-	r.progress.say(r.name, "Encrypted the Secrets. Set secretsEncryption: true in your own manifests too")
-	r.progress.warn("earlier snapshots still contain the keys in clear text. To delete them, see %s", encrypt.Manual)
+	r.progress.Say(r.name, "Encrypted the Secrets. Set secretsEncryption: true in your own manifests too")
+	r.progress.Warn("earlier snapshots still contain the keys in clear text. To delete them, see %s", encrypt.Manual)
 	return nil
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/capk3s/capk3s/plugin/internal/up/files"
 	"github.com/capk3s/capk3s/test/tier"
 )
 
@@ -61,8 +62,8 @@ func TestUp_StartsOverWithADifferentEndpointAfterDown(t *testing.T) {
 	assert.Contains(t, s.refuse("--servers pi1 --backup "+first), "was removed, and cannot be resumed")
 
 	assert.Contains(t, s.up(s.editManifest("192.0.2.10", "192.0.2.20")+"--servers pi1"), "Starting over")
-	assert.Equal(t, "192.0.2.20", s.newestBackup().cluster.Spec.ControlPlaneEndpoint.Host)
-	assert.False(t, s.newestBackup().isSameCluster(s.readBackup(first+canceledSuffix)))
+	assert.Equal(t, "192.0.2.20", s.newestBackup().Cluster.Spec.ControlPlaneEndpoint.Host)
+	assert.False(t, s.newestBackup().IsSameCluster(s.readBackup(first+files.CanceledSuffix)))
 	kubeconfig, err := os.ReadFile(s.path("lab.kubeconfig"))
 	require.NoError(t, err)
 	assert.Contains(t, string(kubeconfig), "192.0.2.20")

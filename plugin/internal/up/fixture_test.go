@@ -36,6 +36,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/plugin/internal/cli"
 	"github.com/capk3s/capk3s/plugin/internal/target"
+	"github.com/capk3s/capk3s/plugin/internal/up/clusterspec"
+	"github.com/capk3s/capk3s/plugin/internal/up/files"
 	"github.com/capk3s/capk3s/test/envtest"
 	"github.com/capk3s/capk3s/test/snapshotfile"
 	"github.com/capk3s/capk3s/test/sshserver"
@@ -103,14 +105,14 @@ func newSite(t *testing.T, hosts int) *site {
 		sshConfig += fmt.Sprintf("Host pi%d\nHostName 192.0.2.1%[1]d\n", n)
 	}
 	install := "  kthreesConfigSpec:\n    install: {scriptPath: /test/install.sh, environment: {INSTALL_K3S_BIN_DIR: /test/bin}}\n"
-	set, err := render(bytes.Replace(config.ExistingHosts, []byte("  kthreesConfigSpec:\n"), []byte(install), 1), map[string]string{
-		"CLUSTER_NAME": "lab", "CONTROL_PLANE_ENDPOINT_IP": "192.0.2.10", "KUBERNETES_VERSION": defaultVersion,
+	set, err := clusterspec.Render(bytes.Replace(config.ExistingHosts, []byte("  kthreesConfigSpec:\n"), []byte(install), 1), map[string]string{
+		"CLUSTER_NAME": "lab", "CONTROL_PLANE_ENDPOINT_IP": "192.0.2.10", "KUBERNETES_VERSION": clusterspec.DefaultVersion,
 	})
 	require.NoError(t, err)
-	flavor, err := decodeSet(set)
+	flavor, err := clusterspec.DecodeSet(set)
 	require.NoError(t, err)
 	var manifest strings.Builder
-	require.NoError(t, flavor.print(&manifest))
+	require.NoError(t, flavor.Print(&manifest))
 	for name, content := range map[string]string{
 		".ssh/id_ed25519": s.userKey.PEM, ".ssh/known_hosts": "* " + hostKey.Line, ".ssh/config": sshConfig, "key.txt": identity.String(),
 		"lab.yaml": manifest.String(), "admin.conf": string(env.KubeConfig),
@@ -194,10 +196,10 @@ func (s *site) systems() systems {
 	}
 }
 
-// serverCA returns the CA of the first bootstrapped host. A restored server would take it from the snapshot.
+// ServerCA returns the CA of the first bootstrapped host. A restored server would take it from the snapshot.
 func (s *site) serverCA(ctx context.Context, _ k3s.Endpoint) []byte {
 	for _, h := range s.hosts {
-		if !s.running.Load() || !fileExists(h.Path("/etc/cluster-api/k3s/done")) {
+		if !s.running.Load() || !files.Exists(h.Path("/etc/cluster-api/k3s/done")) {
 			continue
 		}
 		if bundle, err := os.ReadFile(h.Path(serverCAFile)); err == nil {

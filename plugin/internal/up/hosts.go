@@ -7,47 +7,51 @@ import (
 	"fmt"
 
 	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/plugin/internal/up/access"
+	"github.com/capk3s/capk3s/plugin/internal/up/livecluster"
+	"github.com/capk3s/capk3s/plugin/internal/up/members"
+	"github.com/capk3s/capk3s/plugin/internal/up/preflight"
 )
 
 // resolveHosts turns the command's arguments into hosts. It reads the newest backup if a host was named without a user.
 func (r *run) resolveHosts(ctx context.Context) error {
-	given, err := r.access.resolve(ctx, r.servers, r.workers, r.knownHosts)
+	given, err := r.access.Resolve(ctx, r.servers, r.workers, r.knownHosts)
 	if err != nil {
 		return err
 	}
-	r.hosts = given.hosts
-	newest, err := r.files.newestBackup()
+	r.hosts = given.Hosts
+	newest, err := r.files.NewestBackup()
 	backup := cmp.Or(newest, r.backupFile)
-	if err == nil && backup != "" && given.hasDefaultUser() {
+	if err == nil && backup != "" && given.HasDefaultUser() {
 		r.firstBackup, err = r.readBackup(ctx, backup)
 	}
 	if err != nil {
 		return err
 	}
-	return r.access.settle(ctx, given, r.firstBackup, backup != "")
+	return r.access.Settle(ctx, given, r.firstBackup, backup != "")
 }
 
 // reserveHosts reserves the hosts, and the endpoint of a cluster that has yet to start. It fails if a host has changed since its check.
 func (r *run) reserveHosts(ctx context.Context) error {
-	isFirstCall := r.reservations.isEmpty()
+	isFirstCall := r.reservations.IsEmpty()
 	if isFirstCall && r.mode.startsServer() {
-		if err := r.files.lockEndpoint(r.blueprint); err != nil {
-			return unchanged(err)
+		if err := r.files.LockEndpoint(r.blueprint); err != nil {
+			return preflight.Unchanged(err)
 		}
 	}
-	checked := map[*host]string{}
+	checked := map[*access.Host]string{}
 	for _, h := range r.hosts {
-		checked[h] = h.report.Claim
+		checked[h] = h.Report.Claim
 	}
-	if err := r.reservations.reserve(ctx, r.hosts); err != nil {
-		return unchanged(err)
+	if err := r.reservations.Reserve(ctx, r.hosts); err != nil {
+		return preflight.Unchanged(err)
 	}
-	return unchanged(onEach(r.hosts, func(h *host) error {
+	return preflight.Unchanged(access.OnEach(r.hosts, func(h *access.Host) error {
 		// In the other modes, the cluster's own providers can claim a host.
-		if isPlanned := r.mode == creation || r.mode == recovery; isPlanned && h.report.Claim != checked[h] {
+		if isPlanned := r.mode == creation || r.mode == recovery; isPlanned && h.Report.Claim != checked[h] {
 			return errors.New("its claim has changed since the check. Run the command again")
 		}
-		return r.hostChecks().checkMembership(h)
+		return r.hostChecks().CheckMembership(h)
 	}))
 }
 
@@ -60,16 +64,16 @@ func (r *run) prepareHosts(ctx context.Context) error {
 	if err := r.openAuthorizations(ctx); err != nil {
 		return err
 	}
-	if err := recordAuthorizations(r.authorizations, r.blueprint, r.hosts); err != nil {
+	if err := members.RecordAuthorizations(r.authorizations, r.blueprint, r.hosts); err != nil {
 		return err
 	}
-	return onEach(r.hosts, func(h *host) error {
-		if !h.keepsKey {
-			if err := authorize(ctx, r.blueprint, h, r.progress); err != nil {
+	return access.OnEach(r.hosts, func(h *access.Host) error {
+		if !h.KeepsKey {
+			if err := members.Authorize(ctx, r.blueprint, h, r.progress); err != nil {
 				return err
 			}
 		}
-		return r.providerSource().provideImage(ctx, h)
+		return r.providerSource().ProvideImage(ctx, h)
 	})
 }
 
@@ -80,19 +84,19 @@ func (r *run) assignToCluster(ctx context.Context) error {
 		if err := r.checkEndpointIsUnused(ctx); err != nil {
 			return err
 		}
-		if err := r.files.holdEndpoint(b); err != nil {
+		if err := r.files.HoldEndpoint(b); err != nil {
 			return fmt.Errorf("recording the endpoint: %w", err)
 		}
 	}
-	return onEach(r.hosts, func(h *host) error { return assign(ctx, b, h, r.reservations.token) })
+	return access.OnEach(r.hosts, func(h *access.Host) error { return members.Assign(ctx, b, h, r.reservations.Token) })
 }
 
 // checkEndpointIsUnused repeats the check just before the first server starts, because a different computer may have been faster.
 func (r *run) checkEndpointIsUnused(ctx context.Context) error {
-	machine, first := r.hosts.first(r.blueprint)
-	if endpoint := k3s.EndpointOf(r.blueprint.cluster); first.report.Claim != machine.Spec.ProviderID && r.responds(ctx, endpoint) {
+	machine, first := r.hosts.First(r.blueprint)
+	if endpoint := k3s.EndpointOf(r.blueprint.Cluster); first.Report.Claim != machine.Spec.ProviderID && r.responds(ctx, endpoint) {
 		wayOut := "To remove the cluster's SSH key from the hosts, run: clusterctl k3s down " + r.name
-		if r.blueprint.snapshot() != "" {
+		if r.blueprint.Snapshot() != "" {
 			wayOut = "To keep that server, run: " + cancelCommand(r.name)
 		}
 		return fmt.Errorf("no server was started, because a K3s server now responds at %s. %s", endpoint, wayOut)
@@ -100,14 +104,14 @@ func (r *run) checkEndpointIsUnused(ctx context.Context) error {
 	return nil
 }
 
-// addHosts does nothing if the hosts come from the backup.
+// Add does nothing if the hosts come from the backup.
 func (r *run) addHosts(ctx context.Context) error {
 	if !r.namesHosts() {
 		return nil
 	}
-	return r.hostAdder().addHosts(ctx)
+	return r.hostAdder().Add(ctx)
 }
 
 func (r *run) awaitCluster(ctx context.Context) error {
-	return awaitReady(ctx, r.client, r.name, r.hosts, r.progress)
+	return livecluster.AwaitReady(ctx, r.client, r.name, r.hosts, r.progress)
 }

@@ -25,6 +25,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/capk3s/capk3s/internal/existinghosts"
+	"github.com/capk3s/capk3s/plugin/internal/up/livecluster"
+	"github.com/capk3s/capk3s/plugin/internal/up/progress"
 )
 
 // clusterctlStandIn follows Init and ApplyUpgrade in Cluster API's cmd/clusterctl/client, for the inventory, the Deployments and the webhook
@@ -64,11 +66,11 @@ func newClusterctl(t *testing.T, c client.Client, buildTag func() string) *clust
 	f.webhook = httptest.NewTLSServer(http.HandlerFunc(f.admit))
 	require.NoError(t, client.IgnoreAlreadyExists(c.Create(t.Context(), standInCRD(clusterctlv1.GroupVersion.Group, clusterctlv1.GroupVersion.Version, "Provider"))))
 	for c.List(t.Context(), inventoryList()) != nil {
-		require.NoError(t, pause(t.Context()))
+		require.NoError(t, progress.Pause(t.Context()))
 	}
 	var controller sync.WaitGroup
 	controller.Go(func() {
-		for pause(t.Context()) == nil {
+		for progress.Pause(t.Context()) == nil {
 			f.updateStatuses(t.Context())
 		}
 	})
@@ -182,7 +184,7 @@ func (f *clusterctlStandIn) upgrade(ctx context.Context, listed map[string]strin
 		}
 		steps = append(steps, func() error {
 			return f.write(func() error {
-				return client.IgnoreNotFound(mergePatch(ctx, f.client, deploymentOf(p.name, 0), `{"spec":{"replicas":0}}`))
+				return client.IgnoreNotFound(livecluster.MergePatch(ctx, f.client, deploymentOf(p.name, 0), `{"spec":{"replicas":0}}`))
 			})
 		})
 	}
@@ -226,7 +228,7 @@ func (f *clusterctlStandIn) countCertManager(ctx context.Context) (labeled, all 
 func (f *clusterctlStandIn) installCertManager(ctx context.Context) error {
 	err := f.put(ctx, f.objectsOf(certManager, "")...)
 	for err == nil && !f.acceptsCertificates(ctx) {
-		err = pause(ctx)
+		err = progress.Pause(ctx)
 	}
 	return err
 }
@@ -323,7 +325,7 @@ func (f *clusterctlStandIn) uninstall(ctx context.Context) (err error) {
 		}
 	}
 	for err == nil && !apierrors.IsNotFound(f.client.Delete(ctx, certificateCRD())) {
-		err = pause(ctx)
+		err = progress.Pause(ctx)
 	}
 	return err
 }

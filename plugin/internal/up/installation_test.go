@@ -18,6 +18,9 @@ import (
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts"
+	"github.com/capk3s/capk3s/plugin/internal/up/files"
+	"github.com/capk3s/capk3s/plugin/internal/up/livecluster"
+	"github.com/capk3s/capk3s/plugin/internal/up/providers"
 	"github.com/capk3s/capk3s/test/taskhost"
 	"github.com/capk3s/capk3s/test/tier"
 )
@@ -71,7 +74,7 @@ func (s *installedSite) requireRefusal(arguments, message string) {
 
 func (s *installedSite) create(arguments string) {
 	s.t.Helper()
-	s.requireUp(arguments, "init --core=cluster-api:"+clusterAPIVersion+" --bootstrap=k3s:v0.10.0-dev --control-plane=k3s:v0.10.0-dev --infrastructure=k3s:v0.10.0-dev")
+	s.requireUp(arguments, "init --core=cluster-api:"+providers.ClusterAPIVersion+" --bootstrap=k3s:v0.10.0-dev --control-plane=k3s:v0.10.0-dev --infrastructure=k3s:v0.10.0-dev")
 }
 
 func (s *installedSite) deployment(component string, n int) *appsv1.Deployment {
@@ -149,7 +152,7 @@ func TestUp_RecoversOnlyWithABuildThatIsNoDowngrade(t *testing.T) {
 	const recovery = "--servers pi2 --snapshot ./snapshot"
 	s.makeUp(olderBuild)
 	s.interrupt(recovery, "Deleting the stale")
-	node := s.addNode("pi2", s.hosts[1], corev1.Taint{Key: recoveryTaint, Effect: corev1.TaintEffectNoSchedule})
+	node := s.addNode("pi2", s.hosts[1], corev1.Taint{Key: files.RecoveryTaint, Effect: corev1.TaintEffectNoSchedule})
 	t.Cleanup(func() { _ = env.Client.Delete(context.Background(), node) })
 	s.requireRefusal(recovery, "host pi2 lacks that image. Update the checkout")
 	s.makeUp(newerBuild)
@@ -168,7 +171,7 @@ func TestUp_ReinstallsWhatIsMissingWithoutTheKubeadmProviders(t *testing.T) {
 		assert.Contains(t, s.requireUp(""), warning+" is not installed completely. To install it, run: clusterctl k3s up lab --servers pi1=")
 		assert.NotContains(t, s.requireUp("--servers pi1", commands...), "Warning")
 	}
-	repair(s.clusterctl.deleteNamespace(ctx, coreProvider), "provider cluster-api", "init --core=cluster-api:"+clusterAPIVersion+" --bootstrap=- --control-plane=-")
+	repair(s.clusterctl.deleteNamespace(ctx, coreProvider), "provider cluster-api", "init --core=cluster-api:"+providers.ClusterAPIVersion+" --bootstrap=- --control-plane=-")
 	require.NoError(t, s.clusterctl.install(ctx, coreProvider, "v1.15.1"))
 	repair(env.Client.Delete(ctx, deploymentOf(coreProvider, 0)), "provider cluster-api", newerCore)
 	repair(s.clusterctl.deleteNamespace(ctx, certManager), "cert-manager", onlyCertManager)
@@ -237,17 +240,17 @@ func TestUp_NeitherReinstallsNorPatchesTheUsersCertManager(t *testing.T) {
 	s.create("-f ./lab.yaml --servers pi1")
 	ctx, objects := t.Context(), s.clusterctl.objectsOf(certManager, "")
 	for _, object := range objects[1:] {
-		require.NoError(t, mergePatch(ctx, env.Client, object, `{"metadata":{"annotations":{%q:"cert-manager"}}}`, helmAnnotation))
+		require.NoError(t, livecluster.MergePatch(ctx, env.Client, object, `{"metadata":{"annotations":{%q:"cert-manager"}}}`, helmAnnotation))
 	}
 	controller := deploymentOf(certManager, 1)
-	require.NoError(t, mergePatch(ctx, env.Client, controller, `{"spec":{"template":{"spec":{"nodeSelector":null,"tolerations":null}}}}`))
+	require.NoError(t, livecluster.MergePatch(ctx, env.Client, controller, `{"spec":{"template":{"spec":{"nodeSelector":null,"tolerations":null}}}}`))
 	require.Empty(t, controller.Spec.Template.Spec.NodeSelector)
 	assert.NotContains(t, s.requireUp(""), "Warning")
 
 	s.makeUp(newerBuild)
 	s.requireRefusal("--servers pi1", "kubectl label customresourcedefinitions,deployments,namespaces,validatingwebhookconfigurations --all-namespaces")
 	for _, object := range objects {
-		require.NoError(t, mergePatch(ctx, env.Client, object, `{"metadata":{"annotations":null,"labels":{%q:null,%q:null}}}`,
+		require.NoError(t, livecluster.MergePatch(ctx, env.Client, object, `{"metadata":{"annotations":null,"labels":{%q:null,%q:null}}}`,
 			clusterctlv1.ClusterctlLabel, clusterctlv1.ClusterctlCoreLabel))
 	}
 	generation := s.deployment(certManager, 1).Generation

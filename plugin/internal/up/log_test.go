@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/capk3s/capk3s/plugin/internal/up/progress"
 )
 
 func TestUp_AppendsEachCommandToItsLog(t *testing.T) {
@@ -20,7 +22,7 @@ func TestUp_AppendsEachCommandToItsLog(t *testing.T) {
 	s.up("--dry-run")
 	backedUp := s.up("")
 	refused := s.refuse("--erase-hosts")
-	parts := strings.Split("\n"+s.read("lab.log"), "\n"+logHeader)[1:]
+	parts := strings.Split("\n"+s.read("lab.log"), "\n"+progress.LogHeader)[1:]
 	require.Len(t, parts, 3)
 	for i, printed := range []string{created, backedUp, "Error: " + refused} {
 		header, body, _ := strings.Cut(parts[i], "\n")

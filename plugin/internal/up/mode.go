@@ -12,6 +12,9 @@ import (
 	"github.com/capk3s/capk3s/internal/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/plugin/internal/target"
+	"github.com/capk3s/capk3s/plugin/internal/up/clusterspec"
+	"github.com/capk3s/capk3s/plugin/internal/up/files"
+	"github.com/capk3s/capk3s/plugin/internal/up/preflight"
 )
 
 // mode is what one call of "up" does. It follows from the flags and the cluster's newest backup.
@@ -37,16 +40,16 @@ func (m mode) recovers() bool { return m == recovery || m == resumedRecovery }
 func (m mode) startsServer() bool { return m == creation || m == resumedCreation || m.recovers() }
 
 // purpose returns the distinction that the checks make.
-func (m mode) purpose() purpose {
+func (m mode) purpose() preflight.Purpose {
 	switch m {
 	case creation:
-		return forCreation
+		return preflight.ForCreation
 	case hostAddition:
-		return forAddition
+		return preflight.ForAddition
 	case recovery:
-		return forRecovery
+		return preflight.ForRecovery
 	default:
-		return forResumption
+		return preflight.ForResumption
 	}
 }
 
@@ -58,7 +61,7 @@ func (r *run) load(ctx context.Context) (err error) {
 	if r.source, err = findSnapshot(r.snapshot); err != nil {
 		return err
 	}
-	newest, err := r.files.newestBackup()
+	newest, err := r.files.NewestBackup()
 	if err != nil {
 		return err
 	}
@@ -68,7 +71,7 @@ func (r *run) load(ctx context.Context) (err error) {
 		}
 	}
 	mayCreate := len(r.servers) > 0 && r.snapshot == "" && r.backupFile == ""
-	if mayCreate && r.newest != nil && r.newest.wasRemoved() {
+	if mayCreate && r.newest != nil && r.newest.WasRemoved() {
 		r.removed = r.newest
 		r.newest = nil
 	}
@@ -78,10 +81,10 @@ func (r *run) load(ctx context.Context) (err error) {
 	b := r.newest
 	switch {
 	case r.mode == backupOnly && r.yes:
-		return fmt.Errorf("--yes encrypts the Secrets, which needs all servers. Run: %s --yes", b.commandWithHosts())
+		return fmt.Errorf("--yes encrypts the Secrets, which needs all servers. Run: %s --yes", b.CommandWithHosts())
 	case r.mode == creation:
-		b, err = r.request().readManifest(ctx)
-	case !b.unfinished() && r.backupFile != "" && r.backupFile != b.file:
+		b, err = r.request().ReadManifest(ctx)
+	case !b.Unfinished() && r.backupFile != "" && r.backupFile != b.File:
 		b, err = r.readBackup(ctx, r.backupFile)
 	}
 	if err != nil {
@@ -92,7 +95,7 @@ func (r *run) load(ctx context.Context) (err error) {
 
 func (r *run) selectMode(ctx context.Context) (mode, error) {
 	b := r.newest
-	isRecovering := b != nil && b.snapshot() != ""
+	isRecovering := b != nil && b.Snapshot() != ""
 	switch {
 	case r.cancelRecovery && !isRecovering:
 		return 0, fmt.Errorf("this directory has no unfinished recovery of cluster %s. A recovery that has finished cannot be canceled", r.name)
@@ -108,19 +111,19 @@ func (r *run) selectMode(ctx context.Context) (mode, error) {
 		return 0, errors.New("--servers is missing: name the hosts, such as --servers admin@192.0.2.11")
 	case b == nil:
 		return creation, nil
-	case b.unfinished() && r.namesHosts():
+	case b.Unfinished() && r.namesHosts():
 		return resumedCreation, nil
 	}
 	return r.modeOfCompleteCluster(), nil
 }
 
 // unfinishedError says how to continue the command that has written a backup.
-func unfinishedError(b *blueprint) error {
-	if b.snapshot() == "" {
-		return fmt.Errorf("%s belongs to an unfinished creation. To finish it, run: %s", b.file, b.commandWithHosts())
+func unfinishedError(b *files.Blueprint) error {
+	if b.Snapshot() == "" {
+		return fmt.Errorf("%s belongs to an unfinished creation. To finish it, run: %s", b.File, b.CommandWithHosts())
 	}
 	return fmt.Errorf("%s belongs to an unfinished recovery. To return to the previous servers, run: %s. To finish the recovery, run the command "+
-		"with --snapshot again", b.file, cancelCommand(b.cluster.Name))
+		"with --snapshot again", b.File, cancelCommand(b.Cluster.Name))
 }
 
 func (r *run) modeOfCompleteCluster() mode {
@@ -137,10 +140,10 @@ func (r *run) selectRecoveryMode(ctx context.Context) (mode, error) {
 		return 0, errors.New("--servers is missing: name all hosts of the recovered cluster, or none to use those of the backup")
 	case b == nil:
 		return recovery, nil
-	case wasRecoveredFrom(b, r.source) && r.responds(ctx, k3s.EndpointOf(b.cluster)):
-		r.progress.say(r.name, "The cluster was already recovered from this snapshot")
+	case wasRecoveredFrom(b, r.source) && r.responds(ctx, k3s.EndpointOf(b.Cluster)):
+		r.progress.Say(r.name, "The cluster was already recovered from this snapshot")
 		return r.modeOfCompleteCluster(), nil
-	case b.snapshot() != r.source.onHost:
+	case b.Snapshot() != r.source.onHost:
 		return recovery, nil
 	}
 	resumable, err := r.canResumeRecovery(ctx)
@@ -150,50 +153,50 @@ func (r *run) selectRecoveryMode(ctx context.Context) (mode, error) {
 	return recovery, err
 }
 
-func wasRecoveredFrom(b *blueprint, source snapshotSource) bool {
-	if b.record == nil || b.record.Restore == nil {
+func wasRecoveredFrom(b *files.Blueprint, source snapshotSource) bool {
+	if b.Record == nil || b.Record.Restore == nil {
 		return false
 	}
-	return b.record.Restore.Result == initialization.RestoreCompleted && b.record.Restore.Snapshot == source.onHost
+	return b.Record.Restore.Result == initialization.RestoreCompleted && b.Record.Restore.Snapshot == source.onHost
 }
 
 // use makes the command work with a manifest or a backup. It returns an error if the command line contradicts that backup.
-func (r *run) use(b *blueprint) (err error) {
+func (r *run) use(b *files.Blueprint) (err error) {
 	r.blueprint = b
 	r.warnOfNamespace()
-	if err := r.files.checkKubeconfigFile(cmp.Or(r.removed, b)); err != nil || r.mode == creation {
+	if err := r.files.CheckKubeconfigFile(cmp.Or(r.removed, b)); err != nil || r.mode == creation {
 		return err
 	}
 	recovers := r.mode.recovers()
-	endpoint := k3s.EndpointOf(b.cluster)
-	switch hasOtherEndpoint := r.endpoint != "" && !namesEndpoint(r.endpoint, endpoint); {
-	case r.mode == resumedCreation && b.wasRemoved():
-		return fmt.Errorf("the creation in %s was removed, and cannot be resumed. To start over, use --servers without --backup", b.file)
+	endpoint := k3s.EndpointOf(b.Cluster)
+	switch hasOtherEndpoint := r.endpoint != "" && !clusterspec.NamesEndpoint(r.endpoint, endpoint); {
+	case r.mode == resumedCreation && b.WasRemoved():
+		return fmt.Errorf("the creation in %s was removed, and cannot be resumed. To start over, use --servers without --backup", b.File)
 	case hasOtherEndpoint && r.mode == resumedCreation:
 		return fmt.Errorf("the unfinished creation in %s has the endpoint %s. To continue it, remove --endpoint. To erase it and start over, run "+
-			"clusterctl k3s down %s, and then this command", b.file, endpoint.Host, r.name)
+			"clusterctl k3s down %s, and then this command", b.File, endpoint.Host, r.name)
 	case hasOtherEndpoint:
-		return fmt.Errorf("the cluster in %s has the endpoint %s, which cannot change: remove --endpoint", b.file, endpoint.Host)
-	case !recovers && b.clusterKey() == nil:
-		return fmt.Errorf("the cluster in %s was not created by this command, so it can only be recovered, with --snapshot", b.file)
+		return fmt.Errorf("the cluster in %s has the endpoint %s, which cannot change: remove --endpoint", b.File, endpoint.Host)
+	case !recovers && b.ClusterKey() == nil:
+		return fmt.Errorf("the cluster in %s was not created by this command, so it can only be recovered, with --snapshot", b.File)
 	}
-	r.progress.say(r.name, "Continuing from %s", b.file)
+	r.progress.Say(r.name, "Continuing from %s", b.File)
 	ignoresVersion := r.version != "" && !recovers
 	comparesWithCluster := r.mode == hostAddition || r.mode == backupOnly
 	if (r.manifest != "" || ignoresVersion) && !comparesWithCluster {
-		r.progress.say(r.name, "The cluster keeps its settings, because --filename and --version apply only to a new cluster")
+		r.progress.Say(r.name, "The cluster keeps its settings, because --filename and --version apply only to a new cluster")
 	}
 	if !r.namesHosts() && r.mode != backupOnly {
-		if r.hosts, err = r.access.hostsOf(b); err != nil {
+		if r.hosts, err = r.access.HostsOf(b); err != nil {
 			return err
 		}
 	}
-	keys := b.clusterKeys()
-	if r.newest != nil && r.newest.isSameCluster(b) {
-		keys = slices.Concat(r.newest.clusterKeys(), keys[:min(1, len(keys))])
+	keys := b.ClusterKeys()
+	if r.newest != nil && r.newest.IsSameCluster(b) {
+		keys = slices.Concat(r.newest.ClusterKeys(), keys[:min(1, len(keys))])
 	}
 	for _, h := range r.hosts {
-		h.signers = distinct(slices.Concat(keys, h.signers)...)
+		h.Signers = files.Distinct(slices.Concat(keys, h.Signers)...)
 	}
 	return nil
 }
@@ -204,10 +207,10 @@ const moveProcedure = "https://github.com/capk3s/capk3s/blob/main/docs/up-namesp
 func (r *run) warnOfNamespace() {
 	const risk = "in the namespace default, where any application that may read Secrets becomes root on all hosts"
 	switch {
-	case r.blueprint.cluster.Namespace != metav1.NamespaceDefault, r.namespace != "":
+	case r.blueprint.Cluster.Namespace != metav1.NamespaceDefault, r.namespace != "":
 	case r.mode == creation:
-		r.progress.warn("the manifest stores the cluster's keys %s. Change its namespace to %s", risk, target.OwnNamespace)
+		r.progress.Warn("the manifest stores the cluster's keys %s. Change its namespace to %s", risk, target.OwnNamespace)
 	case r.mode == hostAddition, r.mode == backupOnly:
-		r.progress.warn("the cluster's keys are %s. To move them, see %s", risk, moveProcedure)
+		r.progress.Warn("the cluster's keys are %s. To move them, see %s", risk, moveProcedure)
 	}
 }

@@ -12,14 +12,15 @@ import (
 
 	"github.com/capk3s/capk3s/internal/existinghosts"
 	"github.com/capk3s/capk3s/pkg/certs"
+	"github.com/capk3s/capk3s/plugin/internal/up/livecluster"
 )
 
 // deleteMovedCluster deletes the cluster's objects from other namespaces. A snapshot has them there if the user has moved the cluster
 // between the snapshot and the backup. The providers would otherwise manage the hosts twice.
 func (s staleObjects) deleteMovedCluster(ctx context.Context) error {
-	own, clusters := s.blueprint.cluster, &clusterv1.ClusterList{}
+	own, clusters := s.blueprint.Cluster, &clusterv1.ClusterList{}
 	if err := s.client.List(ctx, clusters); err != nil {
-		return ignoreAbsent(err)
+		return livecluster.IgnoreAbsent(err)
 	}
 	for i := range clusters.Items {
 		cluster := &clusters.Items[i]
@@ -52,7 +53,7 @@ const movedAnnotation = "infrastructure.cluster.x-k8s.io/k3s-moved"
 // isMovedCluster recognizes the cluster by its server CA, because a cluster at a different site can have its name and its endpoint. It
 // records the result, because that CA is deleted next.
 func (s staleObjects) isMovedCluster(ctx context.Context, cluster *clusterv1.Cluster) (bool, error) {
-	own := s.blueprint.cluster
+	own := s.blueprint.Cluster
 	if cluster.Namespace == own.Namespace || cluster.Name != own.Name || cluster.Spec.ControlPlaneEndpoint != own.Spec.ControlPlaneEndpoint {
 		return false, nil
 	}
@@ -61,18 +62,18 @@ func (s staleObjects) isMovedCluster(ctx context.Context, cluster *clusterv1.Clu
 	}
 	serverCA := &corev1.Secret{}
 	err := s.client.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: certs.ServerCA.SecretName(own.Name)}, serverCA)
-	if err != nil || !s.blueprint.hasServerCA(serverCA.Data[corev1.TLSCertKey]) {
+	if err != nil || !s.blueprint.HasServerCA(serverCA.Data[corev1.TLSCertKey]) {
 		return false, client.IgnoreNotFound(err)
 	}
-	return true, mergePatch(ctx, s.client, cluster, `{"metadata":{"annotations":{%q:""}}}`, movedAnnotation)
+	return true, livecluster.MergePatch(ctx, s.client, cluster, `{"metadata":{"annotations":{%q:""}}}`, movedAnnotation)
 }
 
 // moveExtension enables the workers' updates in place for the cluster's namespace, if they were enabled for its previous one.
 func (s staleObjects) moveExtension(ctx context.Context, previous string) error {
-	namespace, extension := s.blueprint.cluster.Namespace, &runtimev1.ExtensionConfig{}
+	namespace, extension := s.blueprint.Cluster.Namespace, &runtimev1.ExtensionConfig{}
 	err := s.client.Get(ctx, client.ObjectKey{Name: existinghosts.NewExtension("", namespace).Name}, extension)
 	if err != nil || extension.Spec.NamespaceSelector == nil {
-		return ignoreAbsent(err)
+		return livecluster.IgnoreAbsent(err)
 	}
 	before := extension.DeepCopy()
 	for i, e := range before.Spec.NamespaceSelector.MatchExpressions {

@@ -22,6 +22,8 @@ import (
 	"github.com/capk3s/capk3s/internal/existinghosts"
 	"github.com/capk3s/capk3s/plugin/internal/command/backup"
 	"github.com/capk3s/capk3s/plugin/internal/target"
+	"github.com/capk3s/capk3s/plugin/internal/up/files"
+	"github.com/capk3s/capk3s/plugin/internal/up/livecluster"
 	"github.com/capk3s/capk3s/test/envtest"
 	"github.com/capk3s/capk3s/test/programs"
 	"github.com/capk3s/capk3s/test/tier"
@@ -115,25 +117,25 @@ func TestUp_FollowsAMoveAndRecoversFromASnapshotBeforeIt(t *testing.T) {
 	assert.Equal(t, keys, s.secretNames(s.namespace))
 	s.actAsProviders()
 	m.Namespace = s.namespace
-	live, err := readCluster(t.Context(), m, "lab")
+	live, err := livecluster.Read(t.Context(), m, "lab")
 	require.NoError(t, err)
-	file, err := s.clusterFiles().nextBackup()
+	file, err := s.clusterFiles().NextBackup()
 	require.NoError(t, err)
-	_, _, err = s.clusterFiles().vault.BackUp(t.Context(), live.Scope, file)
+	_, _, err = s.clusterFiles().Vault.BackUp(t.Context(), live.Scope, file)
 	require.NoError(t, err)
 	assert.Contains(t, s.up("--servers pi1"), "are in the namespace "+s.namespace)
 	assert.Equal(t, token, s.token())
 
 	// The snapshot has the objects in the previous namespace, and a different cluster with the same name and endpoint.
-	require.NoError(t, backup.Restore(t.Context(), m, before.file, before.objects))
-	require.NoError(t, mergePatch(t.Context(), m, extension,
+	require.NoError(t, backup.Restore(t.Context(), m, before.File, before.Objects))
+	require.NoError(t, livecluster.MergePatch(t.Context(), m, extension,
 		`{"spec":{"namespaceSelector":{"matchExpressions":[{"key":"kubernetes.io/metadata.name","operator":"In","values":[%q]}]}}}`, previous))
-	other := envtest.Cluster(env.Namespace(t), "lab", func(c *clusterv1.Cluster) { c.Spec.ControlPlaneEndpoint = before.cluster.Spec.ControlPlaneEndpoint })
+	other := envtest.Cluster(env.Namespace(t), "lab", func(c *clusterv1.Cluster) { c.Spec.ControlPlaneEndpoint = before.Cluster.Spec.ControlPlaneEndpoint })
 	env.Create(t, other, envtest.Secret(other, "lab-ca", nil))
 	s.running.Store(false)
 	const recovery = "--servers pi1 --erase-hosts --snapshot ./snapshot"
 	s.interrupt(recovery, "Deleting the stale objects")
-	s.addNode("pi1", s.hosts[0], corev1.Taint{Key: recoveryTaint, Effect: corev1.TaintEffectNoSchedule})
+	s.addNode("pi1", s.hosts[0], corev1.Taint{Key: files.RecoveryTaint, Effect: corev1.TaintEffectNoSchedule})
 	s.up(recovery)
 
 	assert.Empty(t, s.secretNames(previous))

@@ -12,6 +12,8 @@ import (
 
 	"github.com/capk3s/capk3s/plugin/internal/cli"
 	"github.com/capk3s/capk3s/plugin/internal/output"
+	"github.com/capk3s/capk3s/plugin/internal/up/files"
+	"github.com/capk3s/capk3s/plugin/internal/up/progress"
 )
 
 // startLog begins the log of the command, unless it is a preview.
@@ -21,33 +23,33 @@ func (r *run) startLog(cmd *cobra.Command, out io.Writer) {
 	}
 	words := []string{r.name}
 	cmd.Flags().Visit(func(flag *pflag.Flag) { words = append(words, "--"+flag.Name+"="+flag.Value.String()) })
-	r.progress.log = &commandLog{name: r.files.logFile(), streams: []io.Writer{out, cmd.ErrOrStderr()}}
-	r.progress.record(fmt.Sprintf("%s%s clusterctl k3s up %s (plugin %s)\n", logHeader, r.progress.now().UTC().Format(time.RFC3339), output.ShellWords(words...), r.release))
+	r.progress.Log = &progress.Log{Name: r.files.LogFile(), Streams: []io.Writer{out, cmd.ErrOrStderr()}}
+	r.progress.Record(fmt.Sprintf("%s%s clusterctl k3s up %s (plugin %s)\n", progress.LogHeader, r.progress.Now().UTC().Format(time.RFC3339), output.ShellWords(words...), r.release))
 }
 
 // printOutcome prints the result, and copies it to the log.
 func (r *run) printOutcome(c cli.Env) error {
 	if done, isResult := r.outcome.(*result); isResult {
-		done.SnapshotProblem = r.progress.secrets.Text(done.SnapshotProblem) // It quotes a server.
+		done.SnapshotProblem = r.progress.Secrets.Text(done.SnapshotProblem) // It quotes a server.
 	}
 	var printed strings.Builder
 	c.Out = io.MultiWriter(c.Out, &printed)
 	err := c.Print(r.outcome)
-	r.progress.record(printed.String())
+	r.progress.Record(printed.String())
 	return err
 }
 
 // endLog writes the command's error, which may be nil. A command that fails before it has opened the log only appends to an existing file.
 func (s *session) endLog(err error) {
-	log := s.progress.log
+	log := s.progress.Log
 	if log == nil {
 		return
 	}
 	// Without the lock, a different command may be writing the log.
-	if hasLock := s.files.isLocked(); hasLock && (err == nil || fileExists(log.name)) {
-		log.open()
+	if hasLock := s.files.IsLocked(); hasLock && (err == nil || files.Exists(log.Name)) {
+		log.Open()
 	}
-	if problem := log.close(err); problem != nil && !errors.Is(problem, errRedirected) {
-		s.progress.warn("the log %s is incomplete: %v", log.name, problem)
+	if problem := log.Close(err); problem != nil && !errors.Is(problem, progress.ErrRedirected) {
+		s.progress.Warn("the log %s is incomplete: %v", log.Name, problem)
 	}
 }

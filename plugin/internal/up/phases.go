@@ -6,6 +6,9 @@ import (
 	"io"
 	"slices"
 
+	"github.com/capk3s/capk3s/plugin/internal/up/clusterspec"
+	"github.com/capk3s/capk3s/plugin/internal/up/podnet"
+	"github.com/capk3s/capk3s/plugin/internal/up/providers"
 	"github.com/capk3s/capk3s/plugin/internal/up/stall"
 )
 
@@ -38,13 +41,13 @@ func (r *run) phases() (description string, _ []phase) {
 		replaceKey     = phase{"Back up a new SSH key of the cluster, if it has one, and revoke the previous key", changes, r.finishKeyReplacement}
 		revokeKeys     = phase{"Revoke previous SSH keys of the cluster, and its key on hosts that have left", changes, r.revokeStaleKeys}
 		prepareHosts   = phase{"Give the hosts the cluster's SSH key and the providers' image", changes, r.watched(stall.Upload, r.prepareHosts)}
-		limitVXLAN     = phase{"Limit VXLAN to the cluster's hosts, if one has a public address", changes, step(r.vxlanFilter, vxlanFilter.limitVXLAN)}
+		limitVXLAN     = phase{"Limit VXLAN to the cluster's hosts, if one has a public address", changes, step(r.vxlanFilter, podnet.VXLANFilter.Apply)}
 		openCluster    = phase{"Wait for the API", changes, r.openCluster}
-		install        = phase{"Install or upgrade the providers", changes, r.watched(stall.Providers, step(r.installer, installer.installProviders))}
+		install        = phase{"Install or upgrade the providers", changes, r.watched(stall.Providers, step(r.installer, providers.Installer.Install))}
 		addHosts       = phase{"Add the new hosts", changes, r.watched(stall.Cluster, r.addHosts)}
 		awaitCluster   = phase{"Wait for all hosts to join", changes, r.watched(stall.Cluster, r.awaitCluster)}
 		checkAPI       = phase{"Check the API", checks, r.checkAPI}
-		compare        = phase{"Compare --version and --filename with the cluster", checks, step(r.comparison, comparison.reportDifferences)}
+		compare        = phase{"Compare --version and --filename with the cluster", checks, step(r.comparison, clusterspec.Comparison.Report)}
 		enableWebhooks = phase{"Enable the admission webhooks", changes, r.enableWebhooks}
 		erasePrevious  = phase{"Erase the data that was set aside", erases, step(r.previousCluster, previousCluster.erasePreviousData)}
 		backUp         = phase{"Write a backup and a copy of a snapshot", changes, r.finish}
@@ -55,10 +58,10 @@ func (r *run) phases() (description string, _ []phase) {
 		{"Start the first server", changes, r.startFirstServer},
 		openCluster,
 		install,
-		{"Let Cluster API update the workers in place", changes, r.watched(stall.Cluster, step(r.installer, installer.registerExtension))},
+		{"Let Cluster API update the workers in place", changes, r.watched(stall.Cluster, step(r.installer, providers.Installer.RegisterExtension))},
 		{"Hand the cluster over to its own providers", changes, r.watched(stall.Cluster, r.handOver)},
 		addHosts, replaceKey, awaitCluster,
-		{"Keep K3s' add-ons on the servers", changes, r.watched(stall.Cluster, step(r.installer, installer.placeAddOns))},
+		{"Keep K3s' add-ons on the servers", changes, r.watched(stall.Cluster, step(r.installer, providers.Installer.PlaceAddOns))},
 		backUp, revokeKeys,
 	}
 	restore := []phase{

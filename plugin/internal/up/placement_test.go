@@ -21,6 +21,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/capk3s/capk3s/plugin/internal/target"
+	"github.com/capk3s/capk3s/plugin/internal/up/livecluster"
+	"github.com/capk3s/capk3s/plugin/internal/up/providers"
+	"github.com/capk3s/capk3s/plugin/internal/up/uptest"
 	"github.com/capk3s/capk3s/test/tier"
 )
 
@@ -100,7 +103,7 @@ func TestUp_PlacesTheProvidersOnTaintedServersWithoutMutatingPolicies(t *testing
 		return c.Get(ctx, key, object, options...)
 	}}
 	s.clusterctl.runOnlyIf(func(d *appsv1.Deployment) bool {
-		return slices.Contains(toleratedKeys(d.Spec.Template.Spec.Tolerations), "dedicated")
+		return slices.Contains(uptest.ToleratedKeys(d.Spec.Template.Spec.Tolerations), "dedicated")
 	})
 	requirePlaced := func(arguments string, lease []string) {
 		t.Helper()
@@ -123,7 +126,7 @@ func TestUp_PlacesTheProvidersOnTaintedServersWithoutMutatingPolicies(t *testing
 	requirePlaced("--servers pi2,pi3", shortLease)
 
 	// A cluster of v0.9.0 looks the same.
-	require.NoError(t, s.clusterctl.run(t.Context(), "upgrade", "apply", "--core=cluster-api:"+clusterAPIVersion, "--bootstrap=k3s:v0.10.0-dev"))
+	require.NoError(t, s.clusterctl.run(t.Context(), "upgrade", "apply", "--core=cluster-api:"+providers.ClusterAPIVersion, "--bootstrap=k3s:v0.10.0-dev"))
 	assert.Contains(t, s.requireUp(""), "can run on a worker, which then controls all hosts. To correct that, run: clusterctl k3s up lab --servers")
 	assert.Empty(t, s.deployment(coreProvider, 0).Spec.Template.Spec.NodeSelector)
 	requirePlaced("--servers pi1", shortLease)
@@ -135,9 +138,9 @@ func TestPlacementPolicy_AddsTheSameSettingsAsUp(t *testing.T) {
 	s := newInstalledSite(t, 3)
 	s.create(s.editManifest("  kthreesConfigSpec:\n", taintedServers) + "--servers pi1,pi2,pi3")
 	s.awaitPlacementPolicy(func(pod *corev1.PodSpec) bool {
-		return slices.Contains(toleratedKeys(pod.Tolerations), "dedicated") && len(pod.Containers[0].Args) > 1
+		return slices.Contains(uptest.ToleratedKeys(pod.Tolerations), "dedicated") && len(pod.Containers[0].Args) > 1
 	})
-	p := newPlacement([]string{"dedicated"}, 3)
+	p := providers.NewPlacement([]string{"dedicated"}, 3)
 	for name, change := range map[string]func(*corev1.PodSpec){
 		"the manifest": func(*corev1.PodSpec) {},
 		"the user's settings": func(pod *corev1.PodSpec) {
@@ -148,7 +151,7 @@ func TestPlacementPolicy_AddsTheSameSettingsAsUp(t *testing.T) {
 	} {
 		for _, component := range []string{certManager, coreProvider, infrastructureProvider} {
 			written, stored := s.probe(component, change)
-			require.True(t, p.applyTo(written))
+			require.True(t, p.ApplyTo(written))
 			want, got := written.Spec.Template.Spec, stored.Spec.Template.Spec
 			assert.Equal(t, []any{want.NodeSelector, want.Tolerations, want.Containers[0].Args}, []any{got.NodeSelector, got.Tolerations, got.Containers[0].Args},
 				"%s of %s", name, component)
@@ -173,7 +176,7 @@ func TestUp_LetsCoreDNSLeaveADeadHostWithTheProviders(t *testing.T) {
 	}
 	running := newPod("running", nil)
 	t.Cleanup(func() { _ = env.Client.Delete(context.Background(), running) })
-	require.NoError(t, mergePatch(t.Context(), env.Client, running, `{"metadata":{"labels":{"k8s-app":"kube-dns"}}}`))
+	require.NoError(t, livecluster.MergePatch(t.Context(), env.Client, running, `{"metadata":{"labels":{"k8s-app":"kube-dns"}}}`))
 	s.create("-f ./lab.yaml --servers pi1")
 	env.Refresh(t, running)
 	assert.True(t, leavesAtOnce(running))

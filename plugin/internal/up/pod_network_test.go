@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
+	"github.com/capk3s/capk3s/plugin/internal/up/podnet"
 	"github.com/capk3s/capk3s/test/taskhost"
 	"github.com/capk3s/capk3s/test/tier"
 )
@@ -46,7 +47,7 @@ func TestUp_ChecksWireGuardOnLaterHosts(t *testing.T) {
 	s := newSite(t, 2)
 	s.usePublicAddresses("")
 	s.up("-f ./lab.yaml --servers pi1")
-	assert.Contains(t, s.hosts[0].Read(taskhost.Config), wireGuardBackend)
+	assert.Contains(t, s.hosts[0].Read(taskhost.Config), podnet.WireGuardBackend)
 	assert.NoDirExists(t, s.hosts[0].Path(hostops.OwnDirectory+"/vxlan"))
 	assert.NotContains(t, s.up("-f ./lab.yaml --dry-run"), "flannelBackend")
 

@@ -21,6 +21,7 @@ import (
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts"
 	"github.com/capk3s/capk3s/plugin/internal/target"
+	"github.com/capk3s/capk3s/plugin/internal/up/livecluster"
 	"github.com/capk3s/capk3s/test/envtest"
 	"github.com/capk3s/capk3s/test/tier"
 )
@@ -32,7 +33,7 @@ func TestPolicy_RefusesOnlyTheDestructionOfTheOwnCluster(t *testing.T) {
 	own := &clusterv1.Cluster{}
 	require.NoError(t, env.Client.Get(t.Context(), s.key("lab"), own))
 	controlPlane := s.controlPlane()
-	require.NoError(t, mergePatch(t.Context(), env.Client, controlPlane, `{"metadata":{"labels":{%q:"lab"}}}`, clusterv1.ClusterNameLabel))
+	require.NoError(t, livecluster.MergePatch(t.Context(), env.Client, controlPlane, `{"metadata":{"labels":{%q:"lab"}}}`, clusterv1.ClusterNameLabel))
 	dryRun := client.NewDryRunClient(env.Client)
 	require.Eventually(t, func() bool { return dryRun.Delete(t.Context(), own) != nil }, time.Minute, 20*time.Millisecond)
 
@@ -45,16 +46,16 @@ func TestPolicy_RefusesOnlyTheDestructionOfTheOwnCluster(t *testing.T) {
 	}
 	require.ErrorContains(t, dryRun.DeleteAllOf(t.Context(), own, client.InNamespace(s.namespace)), "clusterctl k3s down")
 	const restore = `{"spec":{"restore":{"snapshot":"/srv/a","requestedAt":"2027-01-01T00:00:00Z"}}}`
-	require.ErrorContains(t, mergePatch(t.Context(), dryRun, controlPlane, restore), "clusterctl k3s up --snapshot")
+	require.ErrorContains(t, livecluster.MergePatch(t.Context(), dryRun, controlPlane, restore), "clusterctl k3s up --snapshot")
 
 	neighbor, namesake := envtest.Cluster(s.namespace, "shop"), envtest.Cluster(env.Namespace(t), "lab")
 	env.Create(t, neighbor, namesake)
 	other := envtest.ControlPlane(neighbor)
 	env.Create(t, other)
-	require.NoError(t, mergePatch(t.Context(), dryRun, other, restore))
-	require.NoError(t, mergePatch(t.Context(), dryRun, controlPlane, `{"spec":{"replicas":3}}`))
+	require.NoError(t, livecluster.MergePatch(t.Context(), dryRun, other, restore))
+	require.NoError(t, livecluster.MergePatch(t.Context(), dryRun, controlPlane, `{"spec":{"replicas":3}}`))
 	for _, moved := range []client.Object{own, controlPlane} {
-		require.NoError(t, mergePatch(t.Context(), env.Client, moved, `{"metadata":{"annotations":{%q:""}}}`, clusterctlv1.DeleteForMoveAnnotation))
+		require.NoError(t, livecluster.MergePatch(t.Context(), env.Client, moved, `{"metadata":{"annotations":{%q:""}}}`, clusterctlv1.DeleteForMoveAnnotation))
 	}
 	for _, object := range []client.Object{own, controlPlane, neighbor, namesake, other, namespace(namesake.Namespace), crd("machinepools.cluster.x-k8s.io")} {
 		assert.NoError(t, dryRun.Delete(t.Context(), object), object.GetName())
@@ -96,7 +97,7 @@ func TestPolicy_RefusesTheDeletionOfTheProvidersNamespaces(t *testing.T) {
 	}
 	require.NoError(t, dryRun.Delete(t.Context(), namespace("bootstrap-kubeadm")))
 	require.ErrorContains(t, dryRun.Delete(t.Context(), namespace(certManager)), "kubectl label namespace cert-manager")
-	require.NoError(t, mergePatch(t.Context(), env.Client, namespace(certManager), `{"metadata":{"labels":{%q:null}}}`, clusterctlv1.ClusterctlCoreLabel))
+	require.NoError(t, livecluster.MergePatch(t.Context(), env.Client, namespace(certManager), `{"metadata":{"labels":{%q:null}}}`, clusterctlv1.ClusterctlCoreLabel))
 	require.NoError(t, dryRun.Delete(t.Context(), namespace(certManager)))
 }
 
@@ -140,7 +141,7 @@ func TestPolicy_RefusesTheDeletionOfAServerThatCannotBeReplaced(t *testing.T) {
 	}
 	verdict(metav1.ConditionFalse, existinghosts.EndpointAddressReason, "The cause. First change the endpoint")
 	verdict(metav1.ConditionTrue, existinghosts.SpareHostReason, "")
-	require.NoError(t, mergePatch(ctx, env.Client, server, `{"metadata":{"annotations":null}}`))
+	require.NoError(t, livecluster.MergePatch(ctx, env.Client, server, `{"metadata":{"annotations":null}}`))
 	verdict(metav1.ConditionTrue, existinghosts.SpareHostReason, "has no etcd hook")
 	verdict(metav1.ConditionTrue, existinghosts.OtherServersReason, "")
 	verdict(metav1.ConditionFalse, existinghosts.NoSpareHostReason, "The cause. First add a host: clusterctl k3s up lab --servers HOST")
@@ -174,7 +175,7 @@ func TestPolicy_KeepsTheWorkingServersWhileOneIsBeingDeleted(t *testing.T) {
 		require.NoError(t, dryRun.Delete(ctx, machine), machine.GetName())
 	}
 	require.NoError(t, dryRunAs(t, "system:serviceaccount:capi-k3s-control-plane-system:capi-k3s-control-plane-manager").Delete(ctx, second))
-	require.NoError(t, mergePatch(ctx, env.Client, first, `{"metadata":{"finalizers":null}}`))
+	require.NoError(t, livecluster.MergePatch(ctx, env.Client, first, `{"metadata":{"finalizers":null}}`))
 	awaitVerdict(t, "", func() error { return dryRun.Delete(ctx, second) })
 }
 

@@ -12,6 +12,7 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/initialization"
+	"github.com/capk3s/capk3s/plugin/internal/up/livecluster"
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
@@ -41,7 +42,7 @@ func (s *site) actAsProviders() {
 	setTrue(cluster, clusterv1.ClusterAvailableCondition)
 	require.NoError(s.t, env.Client.Status().Update(ctx, cluster))
 	workers := &clusterv1.MachineDeployment{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: "lab-md-0"}}
-	require.NoError(s.t, mergePatch(ctx, env.Client, workers, `{"metadata":{"labels":{%q:"lab"}}}`, clusterv1.ClusterNameLabel))
+	require.NoError(s.t, livecluster.MergePatch(ctx, env.Client, workers, `{"metadata":{"labels":{%q:"lab"}}}`, clusterv1.ClusterNameLabel))
 	s.fillPool(cluster, "lab-servers", *controlPlane.Spec.Replicas)
 	s.fillPool(cluster, "lab-workers", *workers.Spec.Replicas)
 
@@ -79,7 +80,7 @@ func (s *site) fillPool(cluster *clusterv1.Cluster, pool string, replicas int32)
 			host.Status.Machine = machine.Name
 			require.NoError(s.t, client.IgnoreAlreadyExists(env.Client.Create(ctx, machine)))
 		default:
-			require.NoError(s.t, mergePatch(ctx, env.Client, &host, `{"metadata":{"annotations":{%q:null}}}`, infrav1.ClaimAnnotation))
+			require.NoError(s.t, livecluster.MergePatch(ctx, env.Client, &host, `{"metadata":{"annotations":{%q:null}}}`, infrav1.ClaimAnnotation))
 			host.Status = infrav1.KThreesSSHHostStatus{State: infrav1.HostAvailable}
 			require.NoError(s.t, client.IgnoreNotFound(env.Client.Delete(ctx, machine)))
 		}

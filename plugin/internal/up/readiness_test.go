@@ -13,6 +13,7 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/plugin/internal/up/livecluster"
 	"github.com/capk3s/capk3s/test/providers"
 	"github.com/capk3s/capk3s/test/tier"
 )
@@ -44,12 +45,12 @@ func TestUp_PrintsWhyTheClusterIsNotReady(t *testing.T) {
 			setFalse(&controlplanev1.KThreesControlPlane{}, "lab-control-plane", controlplanev1.EtcdClusterHealthyCondition)
 		}},
 		{"the operator has not reported the servers yet", func() {
-			require.NoError(t, mergePatch(ctx, env.Client, s.controlPlane(), `{"spec":{"rollout":{"after":"2027-01-01T00:00:00Z"}}}`))
+			require.NoError(t, livecluster.MergePatch(ctx, env.Client, s.controlPlane(), `{"spec":{"rollout":{"after":"2027-01-01T00:00:00Z"}}}`))
 		}},
 		// The conditions of a deleted Machine stay true while no provider runs.
 		{"Machine joined-pi2 is being deleted", func() {
 			machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: "joined-pi2"}}
-			require.NoError(t, mergePatch(ctx, env.Client, machine, `{"metadata":{"finalizers":[%q]}}`, clusterv1.MachineFinalizer))
+			require.NoError(t, livecluster.MergePatch(ctx, env.Client, machine, `{"metadata":{"finalizers":[%q]}}`, clusterv1.MachineFinalizer))
 			require.NoError(t, env.Client.Delete(ctx, machine))
 		}},
 	} {

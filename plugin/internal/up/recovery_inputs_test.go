@@ -23,6 +23,9 @@ import (
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/token"
+	"github.com/capk3s/capk3s/plugin/internal/up/clusterspec"
+	"github.com/capk3s/capk3s/plugin/internal/up/files"
+	"github.com/capk3s/capk3s/plugin/internal/up/livecluster"
 	"github.com/capk3s/capk3s/test/envtest"
 	"github.com/capk3s/capk3s/test/snapshotfile"
 	"github.com/capk3s/capk3s/test/taskhost"
@@ -40,15 +43,15 @@ func (s *site) attempt(arguments string) string {
 // verifyToken marks the token as the operator does.
 func (s *site) verifyToken(secret *corev1.Secret) {
 	ctx := s.t.Context()
-	b := &blueprint{cluster: &clusterv1.Cluster{}, controlPlane: s.controlPlane()}
-	require.NoError(s.t, env.Client.Get(ctx, s.key("lab"), b.cluster))
-	b.controlPlane.Annotations = nil
-	b.controlPlane.Status = controlplanev1.KThreesControlPlaneStatus{}
-	b.secrets = []*corev1.Secret{secret}
+	b := &files.Blueprint{Cluster: &clusterv1.Cluster{}, ControlPlane: s.controlPlane()}
+	require.NoError(s.t, env.Client.Get(ctx, s.key("lab"), b.Cluster))
+	b.ControlPlane.Annotations = nil
+	b.ControlPlane.Status = controlplanev1.KThreesControlPlaneStatus{}
+	b.Secrets = []*corev1.Secret{secret}
 	serverCA, err := certs.LookupPair(ctx, env.Client, s.key("lab"), certs.ServerCA)
 	require.NoError(s.t, err)
-	store, verified := b.store(), &corev1.Secret{}
-	_, err = token.Reconcile(ctx, token.Input{Keeper: b.keeper(store), ServerCA: serverCA, Checks: &token.Checks{}})
+	store, verified := b.Store(), &corev1.Secret{}
+	_, err = token.Reconcile(ctx, token.Input{Keeper: b.Keeper(store), ServerCA: serverCA, Checks: &token.Checks{}})
 	require.NoError(s.t, err)
 	require.NoError(s.t, store.Get(ctx, s.key(secret.Name), verified))
 	secret.Annotations = verified.Annotations
@@ -65,7 +68,7 @@ func TestUp_SelectsTheBackupThatHasTheSnapshotsToken(t *testing.T) {
 	s.write("before", s.snapshot())
 	s.write("after", s.snapshot(s.bootstrapData(rotated, true), s.bootstrapData(previous, true).Deleted()))
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: "lab-token"}}
-	require.NoError(t, mergePatch(t.Context(), env.Client, secret, `{"stringData":{"value":%q}}`, rotated))
+	require.NoError(t, livecluster.MergePatch(t.Context(), env.Client, secret, `{"stringData":{"value":%q}}`, rotated))
 	s.running.Store(false)
 	assert.Contains(t, s.refuse("--erase-hosts --snapshot ./after"), "not saved with the token in any backup in this directory")
 	s.running.Store(true)
@@ -92,12 +95,12 @@ func TestUp_NeverRestoresASnapshotWithAnOlderK3s(t *testing.T) {
 	t.Parallel()
 	const previous, patched = "v1.35.9+k3s1", "v1.36.6+k3s1"
 	s := newSite(t, 1)
-	require.Contains(t, s.up(s.editManifest(defaultVersion, previous)+"--servers pi1"), "Installing K3s "+previous)
-	s.write("snapshot", s.snapshot(snapshotfile.Node(t, "pi1", defaultVersion, true)))
+	require.Contains(t, s.up(s.editManifest(clusterspec.DefaultVersion, previous)+"--servers pi1"), "Installing K3s "+previous)
+	s.write("snapshot", s.snapshot(snapshotfile.Node(t, "pi1", clusterspec.DefaultVersion, true)))
 	s.running.Store(false)
-	assert.Contains(t, s.refuse("--erase-hosts --snapshot ./snapshot --version "+previous), "saved by K3s "+defaultVersion)
+	assert.Contains(t, s.refuse("--erase-hosts --snapshot ./snapshot --version "+previous), "saved by K3s "+clusterspec.DefaultVersion)
 	assert.Contains(t, s.refuse("--erase-hosts --snapshot ./snapshot --version v1.38.0+k3s1"), "would skip a minor version")
-	assert.Contains(t, s.attempt("--snapshot ./snapshot"), "Installing K3s "+defaultVersion)
+	assert.Contains(t, s.attempt("--snapshot ./snapshot"), "Installing K3s "+clusterspec.DefaultVersion)
 
 	// A retry honors corrected flags, and the same flags resume.
 	const corrected = "--snapshot ./snapshot --version " + patched
@@ -113,7 +116,7 @@ func TestUp_RestoresNoServerThatIsOlderThanAKeptWorker(t *testing.T) {
 	t.Parallel()
 	const previous = "v1.35.9+k3s1"
 	s := newSite(t, 2)
-	s.up(s.editManifest(defaultVersion, previous) + "--servers pi1 --workers pi2")
+	s.up(s.editManifest(clusterspec.DefaultVersion, previous) + "--servers pi1 --workers pi2")
 	s.join(2, s.secret("lab-ca")[corev1.TLSCertKey])
 	id, cluster := strings.TrimSpace(s.hosts[1].Read(claimFile)), &clusterv1.Cluster{}
 	require.NoError(t, env.Client.Get(t.Context(), s.key("lab"), cluster))
@@ -127,10 +130,10 @@ func TestUp_RestoresNoServerThatIsOlderThanAKeptWorker(t *testing.T) {
 	s.up("")
 	s.write("snapshot", s.snapshot())
 	// The worker is then upgraded in place.
-	s.hosts[1].Write("/test/bin/k3s", strings.ReplaceAll(k3sStandIn, "VERSION", defaultVersion))
+	s.hosts[1].Write("/test/bin/k3s", strings.ReplaceAll(k3sStandIn, "VERSION", clusterspec.DefaultVersion))
 	s.running.Store(false)
-	assert.Contains(t, s.refuse("--erase-hosts --snapshot ./snapshot --version "+previous), "worker pi2 would run K3s "+defaultVersion)
-	assert.Contains(t, s.attempt("--snapshot ./snapshot"), "Installing K3s "+defaultVersion)
+	assert.Contains(t, s.refuse("--erase-hosts --snapshot ./snapshot --version "+previous), "worker pi2 would run K3s "+clusterspec.DefaultVersion)
+	assert.Contains(t, s.attempt("--snapshot ./snapshot"), "Installing K3s "+clusterspec.DefaultVersion)
 	assert.Contains(t, s.up("--cancel-recovery"), "previous data on pi1, pi2.")
 
 	// A snapshot without Nodes has no version that would limit the worker's.
@@ -155,7 +158,7 @@ func TestUp_ChecksASnapshotInTheBucketOrSaysThatItCannot(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, 1)
 	bucket := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if file := s.path("bucket/" + url.PathEscape(r.URL.Path)); fileExists(file) {
+		if file := s.path("bucket/" + url.PathEscape(r.URL.Path)); files.Exists(file) {
 			http.ServeFile(w, r, file)
 			return
 		}

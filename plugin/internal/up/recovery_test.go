@@ -26,6 +26,7 @@ import (
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts/claim"
+	"github.com/capk3s/capk3s/plugin/internal/up/files"
 	"github.com/capk3s/capk3s/test/envtest"
 	"github.com/capk3s/capk3s/test/snapshotfile"
 	"github.com/capk3s/capk3s/test/taskhost"
@@ -83,11 +84,11 @@ func TestUp_RecoversOnlyWithConsentAndErasesNothingFirst(t *testing.T) {
 	}
 	assert.Contains(t, s.refuse(hosts), "unfinished recovery")
 	assert.NotEqual(t, previousClaim, s.hosts[0].Read(claimFile))
-	assert.Contains(t, s.hosts[0].Read(recoveryDropIn), recoveryTaint)
+	assert.Contains(t, s.hosts[0].Read(files.RecoveryDropIn), files.RecoveryTaint)
 	assert.Contains(t, s.hosts[1].Read("/test/systemctl"), "stop k3s")
 	assert.Equal(t, string(serverCA), s.hosts[1].Read(serverCAFile), "the provider cleans the other hosts")
 
-	node := s.addNode("pi1", s.hosts[0], corev1.Taint{Key: recoveryTaint, Effect: corev1.TaintEffectNoSchedule})
+	node := s.addNode("pi1", s.hosts[0], corev1.Taint{Key: files.RecoveryTaint, Effect: corev1.TaintEffectNoSchedule})
 	s.interrupt(recovery, "Handing")
 	assert.Contains(t, s.refuse("--cancel-recovery"), "can no longer be canceled")
 	s.interrupt(recovery, "Erasing the previous server's data")
@@ -98,7 +99,7 @@ func TestUp_RecoversOnlyWithConsentAndErasesNothingFirst(t *testing.T) {
 		assert.True(t, apierrors.IsNotFound(env.Client.Get(t.Context(), client.ObjectKeyFromObject(stale), stale)), stale.GetName())
 	}
 	env.Refresh(t, node)
-	assert.NotContains(t, node.Spec.String(), recoveryTaint)
+	assert.NotContains(t, node.Spec.String(), files.RecoveryTaint)
 	env.Refresh(t, cluster)
 	assert.Nil(t, cluster.Spec.Paused)
 	assert.Equal(t, token, s.secret("lab-token")["value"])
@@ -112,7 +113,7 @@ func TestUp_RecoversOnlyWithConsentAndErasesNothingFirst(t *testing.T) {
 		return all
 	}
 	onHosts := withoutSnapshots()
-	assert.NotContains(t, onHosts[0], recoveryDropIn)
+	assert.NotContains(t, onHosts[0], files.RecoveryDropIn)
 	assert.Contains(t, s.up(recovery), "already recovered")
 	assert.Equal(t, onHosts, withoutSnapshots())
 }
@@ -214,7 +215,7 @@ func TestUp_BypassesAdmissionWebhooksUntilARecoveryEnds(t *testing.T) {
 
 	s.interrupt(recovery, "Deleting the stale objects")
 	require.Eventually(t, accepts, time.Minute, 20*time.Millisecond)
-	s.addNode("pi1", s.hosts[0], corev1.Taint{Key: recoveryTaint, Effect: corev1.TaintEffectNoSchedule})
+	s.addNode("pi1", s.hosts[0], corev1.Taint{Key: files.RecoveryTaint, Effect: corev1.TaintEffectNoSchedule})
 	pod := func(namespace string) *corev1.Pod {
 		return &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "a"}, Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "a", Image: "a"}}}}
 	}

@@ -15,6 +15,8 @@ import (
 
 	"github.com/capk3s/capk3s/hack/checkout"
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
+	"github.com/capk3s/capk3s/plugin/internal/up/clusterspec"
+	"github.com/capk3s/capk3s/plugin/internal/up/files"
 	"github.com/capk3s/capk3s/test/releases"
 	"github.com/capk3s/capk3s/test/snapshotfile"
 	"github.com/capk3s/capk3s/test/taskhost"
@@ -79,7 +81,7 @@ func (s *site) loseCluster(stopAt string) {
 	if strings.Contains(s.hosts[0].Read(taskhost.Config), "secrets-encryption") {
 		files["EncryptionConfig"] = []byte("{}")
 	}
-	s.write("snapshot", snapshotfile.Save(s.t, true, snapshotfile.Bootstrap(s.t, string(s.secret("lab-token")["value"]), files), snapshotfile.Node(s.t, "pi1", defaultVersion, true)))
+	s.write("snapshot", snapshotfile.Save(s.t, true, snapshotfile.Bootstrap(s.t, string(s.secret("lab-token")["value"]), files), snapshotfile.Node(s.t, "pi1", clusterspec.DefaultVersion, true)))
 	s.running.Store(false)
 	_, err := s.upUntil(releasedRecovery, stopAt)
 	require.ErrorContains(s.t, err, "interrupted")
@@ -134,7 +136,7 @@ func TestUp_ContinuesTheCommandsOfEachRelease(t *testing.T) {
 				} else if release.Version == "v0.9.0" {
 					assert.Contains(t, s.refuse("--cancel-recovery"), "v0.9.0 has erased the previous server")
 				}
-				s.addNode("pi1", s.hosts[0], corev1.Taint{Key: recoveryTaint, Effect: corev1.TaintEffectNoSchedule})
+				s.addNode("pi1", s.hosts[0], corev1.Taint{Key: files.RecoveryTaint, Effect: corev1.TaintEffectNoSchedule})
 				assert.Contains(t, s.up(releasedRecovery), "is ready, and manages itself")
 			})
 		}

@@ -6,6 +6,7 @@ import (
 	"io"
 
 	"github.com/capk3s/capk3s/plugin/internal/output"
+	"github.com/capk3s/capk3s/plugin/internal/up/access"
 )
 
 // result is the output of "up".
@@ -23,7 +24,7 @@ type result struct {
 	SnapshotsInBucket bool `json:"snapshotsInBucket"`
 
 	// Access is nil if kubectl reaches the API with the kubeconfig alone.
-	Access *apiAccess `json:"access,omitempty"`
+	Access *access.KubectlAccess `json:"access,omitempty"`
 
 	// ready is false if the command has not waited for the cluster.
 	ready bool

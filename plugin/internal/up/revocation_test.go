@@ -18,20 +18,20 @@ func TestUp_ReplacesTheKeyOnlyAfterABackup(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, 2)
 	s.up("-f ./lab.yaml --servers pi1 --workers pi2")
-	stale, previous, id := s.copy(), s.publicKeyIn("lab-ssh-key"), s.newestBackup().id()
+	stale, previous, id := s.copy(), s.publicKeyIn("lab-ssh-key"), s.newestBackup().ID()
 	s.deleteSecret("lab-ssh-key")
 	assert.Contains(t, s.up(""), "Secret lab-ssh-key is missing")
 
 	for _, step := range []string{"Generated a new SSH key", "Added the cluster's own SSH key", "Adding the hosts", "Backing up the new SSH key"} {
 		s.interrupt("--servers pi1", step)
-		require.Contains(t, s.clusterKeysOn(1), s.newestBackup().publicKey(), step)
+		require.Contains(t, s.clusterKeysOn(1), s.newestBackup().PublicKey(), step)
 		require.Contains(t, s.clusterKeysOn(1), s.publicKeyIn("lab-servers-ssh-pi1"), step)
 	}
 	current := s.publicKeyIn("lab-ssh-key")
 	require.NotEqual(t, previous, current)
 	s.interrupt("--servers pi1", "Waiting for all hosts")
 	assert.Equal(t, []string{current}, s.clusterKeysOn(1), "an unhealthy cluster does not delay the revocation")
-	assert.Equal(t, current, s.newestBackup().publicKey())
+	assert.Equal(t, current, s.newestBackup().PublicKey())
 	assert.Contains(t, s.up(""), "the previous key still works on these hosts: pi2.")
 	assert.Equal(t, []string{previous}, s.clusterKeysOn(2))
 
@@ -41,7 +41,7 @@ func TestUp_ReplacesTheKeyOnlyAfterABackup(t *testing.T) {
 		assert.Equal(t, []string{current}, s.clusterKeysOn(n+1))
 		assert.Equal(t, current, s.publicKeyIn(secret))
 	}
-	assert.Equal(t, id, s.newestBackup().id())
+	assert.Equal(t, id, s.newestBackup().ID())
 }
 
 // The manual of v0.9.0 has the user put a key of their own into each host's Secret.
@@ -101,7 +101,7 @@ func TestUp_GivesARecoveredClusterANewKey(t *testing.T) {
 	recovery := "--snapshot ./snapshot --erase-hosts --backup " + older
 	s.interrupt(recovery, "Wrote the cluster's keys")
 	s.interrupt(recovery, "Installing K3s")
-	assert.Equal(t, []string{s.publicKeyIn("lab-ssh-key"), s.newestBackup().publicKey()}, s.clusterKeysOn(1))
+	assert.Equal(t, []string{s.publicKeyIn("lab-ssh-key"), s.newestBackup().PublicKey()}, s.clusterKeysOn(1))
 	assert.NotContains(t, s.clusterKeysOn(1), leaked)
 }
 

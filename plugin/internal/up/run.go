@@ -9,6 +9,10 @@ import (
 
 	"github.com/capk3s/capk3s/plugin/internal/cli"
 	"github.com/capk3s/capk3s/plugin/internal/target"
+	"github.com/capk3s/capk3s/plugin/internal/up/files"
+	"github.com/capk3s/capk3s/plugin/internal/up/livecluster"
+	"github.com/capk3s/capk3s/plugin/internal/up/members"
+	"github.com/capk3s/capk3s/plugin/internal/up/preflight"
 )
 
 // run is one call of "up".
@@ -20,12 +24,12 @@ type run struct {
 
 	// blueprint has the objects that the mode works with. newest is the newest backup that "up" has written, or else that of --backup.
 	// It is nil if there is neither.
-	blueprint, newest *blueprint
+	blueprint, newest *files.Blueprint
 
 	// removed is the backup of the failed creation that this one replaces, or nil.
-	removed *blueprint
+	removed *files.Blueprint
 
-	// endpointOwner is the server whose own address is the endpoint of a new cluster, or empty.
+	// EndpointOwner is the server whose own address is the endpoint of a new cluster, or empty.
 	endpointOwner string
 
 	// source is the snapshot of --snapshot, or the zero value.
@@ -35,7 +39,7 @@ type run struct {
 	client *target.Management
 
 	// authorizations is nil until a phase needs it.
-	authorizations *authorizations
+	authorizations *files.Authorizations
 
 	// replacesKey is true while the command gives the hosts a new SSH key of a running cluster.
 	replacesKey bool
@@ -47,8 +51,8 @@ type run struct {
 	encrypts bool
 
 	// written is the last backup that the command has written of the running cluster, and live is its state at that time.
-	written *blueprint
-	live    *liveCluster
+	written *files.Blueprint
+	live    *livecluster.State
 
 	// outcome is set by the last phase.
 	outcome cli.TextPrinter
@@ -57,7 +61,7 @@ type run struct {
 // up runs the phases of the mode. With --dry-run, it prints them, runs only the checks, and writes a new cluster's manifest.
 func (r *run) up(ctx context.Context, manifest io.Writer) error {
 	if !r.dryRun {
-		if err := r.files.lockFiles(); err != nil {
+		if err := r.files.LockFiles(); err != nil {
 			return err
 		}
 	}
@@ -79,42 +83,42 @@ func (r *run) up(ctx context.Context, manifest io.Writer) error {
 		}
 	}
 	if done, isResult := r.outcome.(*result); isResult {
-		done.Access = r.access.describeAccess()
+		done.Access = r.access.DescribeAccess()
 	}
 	// The checks choose the hosts' addresses. After a failed check, the user may need the manifest to correct it.
 	if r.dryRun && r.mode == creation && ctx.Err() == nil {
-		err = errors.Join(err, r.blueprint.print(manifest))
+		err = errors.Join(err, r.blueprint.Print(manifest))
 	}
 	return err
 }
 
 func (r *run) planCreation(ctx context.Context) error {
 	b := r.blueprint
-	if err := b.applyDefaults(ctx); err != nil {
-		return unchanged(err)
+	if err := b.ApplyDefaults(ctx); err != nil {
+		return preflight.Unchanged(err)
 	}
-	record, err := b.generateKeys(ctx)
+	record, err := b.GenerateKeys(ctx)
 	if err != nil {
-		return unchanged(err)
+		return preflight.Unchanged(err)
 	}
-	if err := addSSHSecrets(b, r.newest, r.hosts); err != nil {
-		return unchanged(err)
+	if err := members.AddSSHSecrets(b, r.newest, r.hosts); err != nil {
+		return preflight.Unchanged(err)
 	}
-	return unchanged(b.addFirstServer(ctx, firstServer{host: cmp.Or(r.endpointOwner, r.hosts[0].name)}, record))
+	return preflight.Unchanged(b.AddFirstServer(ctx, files.FirstServer{Host: cmp.Or(r.endpointOwner, r.hosts[0].Name)}, record))
 }
 
 // writeKeys writes the unfinished backup that the following phases carry out.
 func (r *run) writeKeys(ctx context.Context) error {
 	b := r.blueprint
-	b.sort()
-	file, err := r.files.nextBackup()
+	b.Sort()
+	file, err := r.files.NextBackup()
 	if err != nil {
 		return err
 	}
-	if err := r.vault.Write(ctx, file, b.objects); err != nil {
+	if err := r.vault.Write(ctx, file, b.Objects); err != nil {
 		return err
 	}
-	b.file = file
-	r.progress.say(r.name, "Wrote the cluster's keys to %s", file)
+	b.File = file
+	r.progress.Say(r.name, "Wrote the cluster's keys to %s", file)
 	return nil
 }

@@ -15,6 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
+	"github.com/capk3s/capk3s/plugin/internal/up/livecluster"
 	"github.com/capk3s/capk3s/test/tier"
 )
 
@@ -105,7 +106,7 @@ func (w *world) disturb(u *user, arguments string) {
 		}
 	}
 	_, err := w.up(u, arguments, line, meanwhile)
-	if isNew := len(u.backups()) > backups || u.unfinished != ""; isNew && err != nil && u.newestBackup().unfinished() {
+	if isNew := len(u.backups()) > backups || u.unfinished != ""; isNew && err != nil && u.newestBackup().Unfinished() {
 		u.unfinished = arguments
 	} else if err == nil {
 		u.unfinished = ""
@@ -150,7 +151,7 @@ func (w *world) cancel(u *user) {
 func (w *world) rotateToken(u *user) {
 	w.log("%s rotates the token", u)
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: u.namespace, Name: "lab-token"}}
-	require.NoError(w.t, mergePatch(w.t.Context(), env.Client, secret, `{"stringData":{"value":"token-%d"}}`, w.random.Uint32()))
+	require.NoError(w.t, livecluster.MergePatch(w.t.Context(), env.Client, secret, `{"stringData":{"value":"token-%d"}}`, w.random.Uint32()))
 	u.verifyToken(secret)
 	w.backUp(u)
 }

@@ -24,6 +24,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/plugin/internal/cli"
+	"github.com/capk3s/capk3s/plugin/internal/up/files"
+	"github.com/capk3s/capk3s/plugin/internal/up/livecluster"
 	"github.com/capk3s/capk3s/test/taskhost"
 )
 
@@ -234,16 +236,16 @@ func (w *world) observe(u *user) {
 		return
 	}
 	b, stored := u.newestBackup(), &corev1.Secret{}
-	u.keys = append(u.keys, b.publicKey())
+	u.keys = append(u.keys, b.PublicKey())
 	if env.Client.Get(w.t.Context(), u.key("lab-ssh-key"), stored) == nil {
-		u.keys = append(u.keys, publicKeyOf(stored.Data[infrav1.PrivateKeyKey]))
+		u.keys = append(u.keys, files.PublicKeyOf(stored.Data[infrav1.PrivateKeyKey]))
 	}
 	for _, h := range w.hosts {
-		if w.ownerOf(h) != u || !fileExists(h.Path("/etc/cluster-api/k3s/done")) {
+		if w.ownerOf(h) != u || !files.Exists(h.Path("/etc/cluster-api/k3s/done")) {
 			continue
 		}
 		if h.read(serverCAFile) == "" {
-			h.Write(serverCAFile, string(b.serverCA()))
+			h.Write(serverCAFile, string(b.ServerCA()))
 		}
 		// A cancellation may erase the restored server.
 		if h.read(volumeFile) == "" && h.read(hostops.OwnDirectory+"/attempts") == "" {
@@ -283,8 +285,8 @@ func (w *world) registerNodes(u *user) {
 			continue
 		}
 		node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: claim.NodeName(h.name, h.claim())}, Spec: corev1.NodeSpec{ProviderID: h.claim()}}
-		if h.read(recoveryDropIn) != "" {
-			node.Spec.Taints = []corev1.Taint{{Key: recoveryTaint, Effect: corev1.TaintEffectNoSchedule}}
+		if h.read(files.RecoveryDropIn) != "" {
+			node.Spec.Taints = []corev1.Taint{{Key: files.RecoveryTaint, Effect: corev1.TaintEffectNoSchedule}}
 		}
 		require.NoError(w.t, client.IgnoreAlreadyExists(env.Client.Create(w.t.Context(), node)))
 	}
@@ -335,12 +337,12 @@ func (w *world) checkInvariants() {
 	for _, u := range w.users {
 		other := w.other(u)
 		for _, file := range u.backups() {
-			require.Equal(w.t, u.newestBackup().id(), u.readBackup(file).id(), "%s has two sets of keys", u)
+			require.Equal(w.t, u.newestBackup().ID(), u.readBackup(file).ID(), "%s has two sets of keys", u)
 		}
 		for _, h := range w.hosts {
 			if owner := w.ownerOf(h); owner == u {
 				require.Empty(w.t, w.keysOf(other, h), "%s has data of %s, and a key of %s", h.name, u, other)
-				isKnown := h.read(serverCAFile) == "" || u.newestBackup().hasServerCA([]byte(h.read(serverCAFile)))
+				isKnown := h.read(serverCAFile) == "" || u.newestBackup().HasServerCA([]byte(h.read(serverCAFile)))
 				require.True(w.t, isKnown, "the newest backup of %s lacks the CA of %s", u, h.name)
 			}
 			isShared := u.hasRun && other.hasRun && len(w.keysOf(u, h)) > 0 && len(w.keysOf(other, h)) > 0
@@ -352,15 +354,15 @@ func (w *world) checkInvariants() {
 // checkNewestFiles requires that the newest backup has the running cluster's token, and opens its snapshot. Each of its keys must log in.
 func (w *world) checkNewestFiles(u *user) {
 	b := u.newestBackup()
-	require.Equal(w.t, u.token(), b.serverToken(w.t.Context()))
-	require.Equal(w.t, snapshotBeside(b.file), u.newestSnapshot())
-	for _, object := range b.hosts {
-		h, key := w.host(object.Name), publicKeyOf(b.data(object.Spec.SecretName, infrav1.PrivateKeyKey))
+	require.Equal(w.t, u.token(), b.ServerToken(w.t.Context()))
+	require.Equal(w.t, files.SnapshotBeside(b.File), u.newestSnapshot())
+	for _, object := range b.Hosts {
+		h, key := w.host(object.Name), files.PublicKeyOf(b.Data(object.Spec.SecretName, infrav1.PrivateKeyKey))
 		require.True(w.t, w.ownerOf(h) != u || w.accepts(h, key), "the key in the newest backup does not log in to %s", h.name)
 	}
 }
 
-func (u *user) newestSnapshot() string { return u.clusterFiles().newestSnapshot() }
+func (u *user) newestSnapshot() string { return u.clusterFiles().NewestSnapshot() }
 
 func (u *user) liveHosts() []infrav1.KThreesSSHHost {
 	hosts := &infrav1.KThreesSSHHostList{}
@@ -378,7 +380,7 @@ func (u *user) allHosts() (arguments string) {
 
 func (u *user) deleteMachine(name string) {
 	machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: u.namespace, Name: name}}
-	err := mergePatch(u.t.Context(), env.Client, machine, `{"metadata":{"annotations":{%q:""}}}`, clusterctlv1.DeleteForMoveAnnotation)
+	err := livecluster.MergePatch(u.t.Context(), env.Client, machine, `{"metadata":{"annotations":{%q:""}}}`, clusterctlv1.DeleteForMoveAnnotation)
 	if err == nil {
 		err = env.Client.Delete(u.t.Context(), machine)
 	}

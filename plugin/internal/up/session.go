@@ -15,6 +15,10 @@ import (
 	"github.com/capk3s/capk3s/plugin/internal/command/backup"
 	"github.com/capk3s/capk3s/plugin/internal/openssh"
 	"github.com/capk3s/capk3s/plugin/internal/target"
+	"github.com/capk3s/capk3s/plugin/internal/up/access"
+	"github.com/capk3s/capk3s/plugin/internal/up/files"
+	"github.com/capk3s/capk3s/plugin/internal/up/progress"
+	"github.com/capk3s/capk3s/plugin/internal/up/providers"
 )
 
 // session is what "up" and "down" share: the cluster's files, and the access to its hosts and its API.
@@ -28,14 +32,14 @@ type session struct {
 
 	// begin sets these.
 	stdin        io.Reader
-	progress     *progress
-	files        *directory
-	access       *accessClient
-	reservations *reservations
+	progress     *progress.Printer
+	files        *files.Directory
+	access       *access.Client
+	reservations *access.Reservations
 
-	hosts hostSet
+	hosts access.Hosts
 	// firstBackup has been read before the mode was selected, and is nil once [session.readBackup] has returned it.
-	firstBackup *blueprint
+	firstBackup *files.Blueprint
 }
 
 // systems are the parts that tests replace.
@@ -46,7 +50,7 @@ type systems struct {
 	// cache is the user's directory for caches, or empty.
 	cache string
 
-	// serverCA returns nil if no K3s server responds at the endpoint.
+	// ServerCA returns nil if no K3s server responds at the endpoint.
 	serverCA func(context.Context, k3s.Endpoint) []byte
 
 	// terminal returns the terminal for the prompts of ssh, or nil. Without this function, ssh makes no logins.
@@ -61,10 +65,12 @@ func (s *session) realSystems() systems {
 	home, _ := os.UserHomeDir() // Without one, no host key is found.
 	cache, _ := os.UserCacheDir()
 	return systems{
-		home: home, cache: cache, build: findBuild(), terminal: openssh.OpenTerminal,
-		connect:    func(to target.Access) (*target.Management, error) { return s.access.connectOnRoute(to) },
-		serverCA:   func(ctx context.Context, endpoint k3s.Endpoint) []byte { return s.access.fetchServerCA(ctx, endpoint) },
-		clusterctl: func(ctx context.Context, args ...string) error { return runClusterctl(ctx, s.progress, args...) },
+		home: home, cache: cache, build: providers.FindBuild(), terminal: openssh.OpenTerminal,
+		connect:  func(to target.Access) (*target.Management, error) { return s.access.ConnectOnRoute(to) },
+		serverCA: func(ctx context.Context, endpoint k3s.Endpoint) []byte { return s.access.FetchServerCA(ctx, endpoint) },
+		clusterctl: func(ctx context.Context, args ...string) error {
+			return providers.RunClusterctl(ctx, s.progress, args...)
+		},
 	}
 }
 
@@ -91,45 +97,45 @@ func (s *session) begin(c *cli.Env, cmd *cobra.Command, args []string) error {
 	s.name = args[0]
 	s.namespace = c.Access.Namespace
 	s.stdin = cmd.InOrStdin()
-	s.progress = newProgress(cmd.ErrOrStderr())
-	s.files = &directory{path: s.directory, cache: s.cache, name: s.name, namespace: s.namespace, vault: &s.vault, secrets: &s.progress.secrets}
-	s.access = &accessClient{home: s.home, keyFile: s.keyFile, terminal: s.terminal, dial: s.dial, files: s.files, progress: s.progress}
-	s.reservations = &reservations{token: s.files.token(), cluster: s.name}
-	if err := errors.Join(s.vault.Load(s.stdin), s.access.loadKeys(s.stdin)); err != nil {
+	s.progress = progress.New(cmd.ErrOrStderr())
+	s.files = &files.Directory{Path: s.directory, Cache: s.cache, Name: s.name, Namespace: s.namespace, Vault: &s.vault, Secrets: &s.progress.Secrets}
+	s.access = &access.Client{Home: s.home, KeyFile: s.keyFile, Terminal: s.terminal, Dial: s.dial, Files: s.files, Progress: s.progress}
+	s.reservations = &access.Reservations{Token: s.files.Token(), Cluster: s.name}
+	if err := errors.Join(s.vault.Load(s.stdin), s.access.LoadKeys(s.stdin)); err != nil {
 		return err
 	}
-	s.access.startSSH(cmd.Context())
+	s.access.StartSSH(cmd.Context())
 	return nil
 }
 
 func (s *session) end() {
-	s.reservations.endAll()
+	s.reservations.EndAll()
 	for _, h := range s.hosts {
-		h.disconnect()
+		h.Disconnect()
 	}
-	s.access.close()
-	s.files.close()
+	s.access.Close()
+	s.files.Close()
 }
 
 // await calls attempt until it succeeds or ctx ends, and shows the state as that of the cluster.
 func (s *session) await(ctx context.Context, state string, attempt func() error) error {
-	return s.progress.await(ctx, s.name, state, attempt)
+	return s.progress.Await(ctx, s.name, state, attempt)
 }
 
 // connectToCluster sends no request.
 func (s *session) connectToCluster(namespace string) (*target.Management, error) {
-	return s.connect(target.Access{Kubeconfig: s.files.kubeconfigFile(), Namespace: namespace, Timeout: cli.RequestTimeout})
+	return s.connect(target.Access{Kubeconfig: s.files.KubeconfigFile(), Namespace: namespace, Timeout: cli.RequestTimeout})
 }
 
 // readBackup reads a backup that the command works with.
-func (s *session) readBackup(ctx context.Context, file string) (*blueprint, error) {
-	if b := s.firstBackup; b != nil && b.file == file {
+func (s *session) readBackup(ctx context.Context, file string) (*files.Blueprint, error) {
+	if b := s.firstBackup; b != nil && b.File == file {
 		s.firstBackup = nil
 		return b, nil
 	}
-	b, err := s.files.readBackupWith(ctx, file, s.progress)
+	b, err := s.files.ReadBackup(ctx, file, s.progress)
 	if err == nil {
-		s.access.addServersToRoute(b)
+		s.access.AddServersToRoute(b)
 	}
 	return b, err
 }

@@ -17,6 +17,8 @@ import (
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/plugin/internal/command/backup"
+	"github.com/capk3s/capk3s/plugin/internal/up/files"
+	"github.com/capk3s/capk3s/plugin/internal/up/livecluster"
 )
 
 // dial connects to an address in the site's network.
@@ -63,7 +65,7 @@ func (s *site) clusterKeysOn(n int) (keys []string) {
 }
 
 func (s *site) publicKeyIn(secret string) string {
-	return publicKeyOf(s.secret(secret)[infrav1.PrivateKeyKey])
+	return files.PublicKeyOf(s.secret(secret)[infrav1.PrivateKeyKey])
 }
 
 func (s *site) deleteSecret(name string) {
@@ -84,23 +86,23 @@ func (s *site) replicas() [2]int32 {
 
 func (s *site) scale(servers, workers int) {
 	deployment := &clusterv1.MachineDeployment{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: "lab-md-0"}}
-	require.NoError(s.t, mergePatch(s.t.Context(), env.Client, s.controlPlane(), `{"spec":{"replicas":%d}}`, servers))
-	require.NoError(s.t, mergePatch(s.t.Context(), env.Client, deployment, `{"spec":{"replicas":%d}}`, workers))
+	require.NoError(s.t, livecluster.MergePatch(s.t.Context(), env.Client, s.controlPlane(), `{"spec":{"replicas":%d}}`, servers))
+	require.NoError(s.t, livecluster.MergePatch(s.t.Context(), env.Client, deployment, `{"spec":{"replicas":%d}}`, workers))
 }
 
 // clusterFiles returns the directory that reads and writes the site's backups.
-func (s *site) clusterFiles() *directory {
-	own, cmd := &directory{name: "lab", path: s.directory, vault: &backup.Vault{}}, &cobra.Command{}
-	own.vault.AddFlags(cmd)
+func (s *site) clusterFiles() *files.Directory {
+	own, cmd := &files.Directory{Name: "lab", Path: s.directory, Vault: &backup.Vault{}}, &cobra.Command{}
+	own.Vault.AddFlags(cmd)
 	require.NoError(s.t, cmd.Flags().Set("identity", s.path("key.txt")))
-	require.NoError(s.t, own.vault.Load(nil))
+	require.NoError(s.t, own.Vault.Load(nil))
 	return own
 }
 
-func (s *site) readBackup(file string) *blueprint {
-	b, err := s.clusterFiles().readBackupWith(s.t.Context(), file, io.Discard)
+func (s *site) readBackup(file string) *files.Blueprint {
+	b, err := s.clusterFiles().ReadBackup(s.t.Context(), file, io.Discard)
 	require.NoError(s.t, err)
 	return b
 }
 
-func (s *site) newestBackup() *blueprint { return s.readBackup(s.backups()[len(s.backups())-1]) }
+func (s *site) newestBackup() *files.Blueprint { return s.readBackup(s.backups()[len(s.backups())-1]) }

@@ -14,6 +14,9 @@ import (
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/plugin/internal/backupfile"
 	"github.com/capk3s/capk3s/plugin/internal/etcdsnapshot"
+	"github.com/capk3s/capk3s/plugin/internal/up/access"
+	"github.com/capk3s/capk3s/plugin/internal/up/files"
+	"github.com/capk3s/capk3s/plugin/internal/up/progress"
 )
 
 // snapshotSource is the snapshot of a recovery.
@@ -39,10 +42,10 @@ func findSnapshot(name string) (snapshotSource, error) {
 		return snapshotSource{}, nil
 	case name == "latest":
 		return snapshotSource{}, errors.New("--snapshot needs a name, because the backup does not list newer snapshots. Look it up in the bucket")
-	case !fileExists(name) && !strings.ContainsAny(name, `/\`) && !strings.HasSuffix(name, backupSuffix):
+	case !files.Exists(name) && !strings.ContainsAny(name, `/\`) && !strings.HasSuffix(name, files.BackupSuffix):
 		return snapshotSource{onHost: name}, nil
 	}
-	sum, err := checksum(name)
+	sum, err := files.Checksum(name)
 	if err != nil {
 		return snapshotSource{}, fmt.Errorf("reading the snapshot: %w", err)
 	}
@@ -80,9 +83,9 @@ type snapshotReader struct {
 	// backupFile is the value of --backup, which readBackup reads.
 	name, backupFile string
 	source           *snapshotSource
-	readBackup       func(ctx context.Context, file string) (*blueprint, error)
-	files            *directory
-	progress         *progress
+	readBackup       func(ctx context.Context, file string) (*files.Blueprint, error)
+	files            *files.Directory
+	progress         *progress.Printer
 }
 
 // openSnapshotFile decrypts, unpacks and reads the file of --snapshot, unless that is done.
@@ -92,13 +95,13 @@ func (s snapshotReader) openSnapshotFile(ctx context.Context) (err error) {
 		return nil
 	}
 	if s.source.encrypted {
-		file, err = s.files.temporaryFile(func(to io.Writer) error { return s.files.vault.Decrypt(ctx, s.source.file, to, s.progress) })
+		file, err = s.files.TemporaryFile(func(to io.Writer) error { return s.files.Vault.Decrypt(ctx, s.source.file, to, s.progress) })
 		if err != nil {
 			return err
 		}
 	}
 	if err := s.readSnapshot(file); err != nil {
-		return fmt.Errorf("%s is not a complete etcd snapshot: %w. Name a file such as %s-TIME%s, or copy the snapshot again", s.source.file, err, s.name, snapshotSuffix)
+		return fmt.Errorf("%s is not a complete etcd snapshot: %w. Name a file such as %s-TIME%s, or copy the snapshot again", s.source.file, err, s.name, files.SnapshotSuffix)
 	}
 	return nil
 }
@@ -135,7 +138,7 @@ func (s snapshotReader) unpack(name string) (string, error) {
 		return "", err
 	}
 	defer content.Close()
-	return s.files.temporaryFile(func(to io.Writer) error {
+	return s.files.TemporaryFile(func(to io.Writer) error {
 		_, err := io.Copy(to, content)
 		return err
 	})
@@ -143,8 +146,8 @@ func (s snapshotReader) unpack(name string) (string, error) {
 
 // copySnapshot copies a local snapshot to the first host. K3s downloads one in the bucket itself.
 func (r *run) copySnapshot(ctx context.Context) error {
-	machine, first := r.hosts.first(r.blueprint)
-	if r.source.file == "" || first.report.Claim == machine.Spec.ProviderID {
+	machine, first := r.hosts.First(r.blueprint)
+	if r.source.file == "" || first.Report.Claim == machine.Spec.ProviderID {
 		return nil
 	}
 	file := r.source.file
@@ -154,7 +157,7 @@ func (r *run) copySnapshot(ctx context.Context) error {
 		}
 		file = r.source.database
 	}
-	return onEach([]*host{first}, func(h *host) error {
-		return h.copyFile(ctx, file, r.source.onHost, func() { r.progress.say(h.name, "Copying the snapshot") })
+	return access.OnEach([]*access.Host{first}, func(h *access.Host) error {
+		return h.CopyFile(ctx, file, r.source.onHost, func() { r.progress.Say(h.Name, "Copying the snapshot") })
 	})
 }

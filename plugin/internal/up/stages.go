@@ -3,6 +3,7 @@ package up
 import (
 	"context"
 
+	"github.com/capk3s/capk3s/plugin/internal/up/monitor"
 	"github.com/capk3s/capk3s/plugin/internal/up/stall"
 )
 
@@ -13,19 +14,19 @@ func (r *run) watched(stage stall.Stage, phase func(context.Context) error) func
 
 // watch runs a phase beside a watcher, which interrupts it if waiting cannot help.
 func (r *run) watch(ctx context.Context, stage stall.Stage, phase func(context.Context) error) error {
-	r.blueprint.hideSecrets(&r.progress.secrets)
+	r.blueprint.HideSecrets(&r.progress.Secrets)
 	if r.mode != hostAddition || stage != stall.API {
-		r.progress.log.open() // That wait belongs to a check, after which the command may still refuse.
+		r.progress.Log.Open() // That wait belongs to a check, after which the command may still refuse.
 	}
 	// Until its API responds, a resumed creation may turn out to have been handed over long ago.
 	isAlone := stage <= stall.Providers && (r.mode == creation || (r.mode == resumedCreation && stage != stall.API))
-	return monitoredStage{
-		stage: stage, isAlone: isAlone, blueprint: r.blueprint, hosts: r.hosts, client: r.client, access: r.access, progress: r.progress,
-		wayOut: wayOut(r.mode, r.name),
-	}.watch(ctx, phase)
+	return monitor.Stage{
+		Stage: stage, IsAlone: isAlone, Blueprint: r.blueprint, Hosts: r.hosts, Client: r.client, Access: r.access, Progress: r.progress,
+		WayOut: wayOut(r.mode, r.name),
+	}.Watch(ctx, phase)
 }
 
-// wayOut returns a function that says how to get a different spec. It advises erasing only a server that is still alone.
+// WayOut returns a function that says how to get a different spec. It advises erasing only a server that is still alone.
 func wayOut(m mode, name string) func(stall.Evidence) string {
 	return func(e stall.Evidence) string {
 		switch {
@@ -36,7 +37,7 @@ func wayOut(m mode, name string) func(stall.Evidence) string {
 		case e.Stage == stall.Cluster:
 			return "The cluster manages itself, so also correct its KThreesControlPlane or KThreesConfigTemplate with kubectl"
 		case m == resumedCreation:
-			return "A resumed creation keeps its manifest. If the cluster has never been used, see " + stallManual + "#continue-after-a-stop"
+			return "A resumed creation keeps its manifest. If the cluster has never been used, see " + monitor.Manual + "#continue-after-a-stop"
 		}
 		return ""
 	}

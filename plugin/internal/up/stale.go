@@ -16,6 +16,9 @@ import (
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts/claim"
 	"github.com/capk3s/capk3s/plugin/internal/target"
+	"github.com/capk3s/capk3s/plugin/internal/up/access"
+	"github.com/capk3s/capk3s/plugin/internal/up/files"
+	"github.com/capk3s/capk3s/plugin/internal/up/livecluster"
 )
 
 // A snapshot contains the providers, and the cluster's objects as they were. No provider may act on those. The restored server therefore
@@ -26,18 +29,18 @@ import (
 
 // removeStaleObjects deletes the snapshot's copy of the cluster, and then lets Pods run again.
 func (r *run) removeStaleObjects(ctx context.Context) error {
-	machine, first := r.hosts.first(r.blueprint)
+	machine, first := r.hosts.First(r.blueprint)
 	stale := staleObjects{name: r.name, blueprint: r.blueprint, client: r.client}
-	isTaint := func(taint corev1.Taint) bool { return taint.Key == recoveryTaint }
+	isTaint := func(taint corev1.Taint) bool { return taint.Key == files.RecoveryTaint }
 	err := r.await(ctx, "Deleting the stale objects of the snapshot", func() error {
 		node := &corev1.Node{}
-		key := client.ObjectKey{Name: claim.NodeName(first.name, machine.Spec.ProviderID)}
+		key := client.ObjectKey{Name: claim.NodeName(first.Name, machine.Spec.ProviderID)}
 		if err := r.client.Get(ctx, key, node); err != nil || !slices.ContainsFunc(node.Spec.Taints, isTaint) {
 			return err
 		}
 		for _, step := range []func() error{
 			func() error { return setBypass(ctx, r.client, true, isProviders) },
-			func() error { return stale.deleteClusterObjects(ctx, r.blueprint.cluster.Namespace) },
+			func() error { return stale.deleteClusterObjects(ctx, r.blueprint.Cluster.Namespace) },
 			func() error { return stale.deleteMovedCluster(ctx) },
 			func() error { return setBypass(ctx, r.client, false, isProviders) },
 			func() error { return stale.deleteStaleNodes(ctx) },
@@ -53,13 +56,13 @@ func (r *run) removeStaleObjects(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return onEach(r.hosts, func(h *host) (err error) {
+	return access.OnEach(r.hosts, func(h *access.Host) (err error) {
 		switch {
 		case h == first:
-			err = h.shell().EndRecovery(ctx, recoveryDropIn)
-		case h.staysWorkerIn(r.blueprint):
-			r.progress.say(h.name, "Starting K3s")
-			err = h.shell().StartK3s(ctx, h.report.Claim)
+			err = h.Shell().EndRecovery(ctx, files.RecoveryDropIn)
+		case h.StaysWorkerIn(r.blueprint):
+			r.progress.Say(h.Name, "Starting K3s")
+			err = h.Shell().StartK3s(ctx, h.Report.Claim)
 		}
 		return err
 	})
@@ -68,15 +71,15 @@ func (r *run) removeStaleObjects(ctx context.Context) error {
 // staleObjects deletes the objects of a restored snapshot that the blueprint replaces.
 type staleObjects struct {
 	name      string
-	blueprint *blueprint
+	blueprint *files.Blueprint
 	client    *target.Management
 }
 
 // deleteClusterObjects keeps only the Cluster, because the garbage collector would delete the add-ons that it owns.
 func (s staleObjects) deleteClusterObjects(ctx context.Context, namespace string) error {
 	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: s.name}}
-	err := mergePatch(ctx, s.client, cluster, `{"metadata":{"annotations":{%q:""}},"spec":{"paused":true}}`, recoveringAnnotation)
-	if ignoreAbsent(err) != nil {
+	err := livecluster.MergePatch(ctx, s.client, cluster, `{"metadata":{"annotations":{%q:""}},"spec":{"paused":true}}`, files.RecoveringAnnotation)
+	if livecluster.IgnoreAbsent(err) != nil {
 		return err
 	}
 	stale, err := s.listStaleObjects(ctx, namespace)
@@ -98,8 +101,8 @@ func (s staleObjects) listStaleObjects(ctx context.Context, namespace string) (s
 		bootstrapv1.GroupVersion.WithKind(bootstrapv1.KThreesConfigKind), infrav1.GroupVersion.WithKind(infrav1.MachineKind),
 	}
 	kinds := slices.Clone(replaced)
-	for i := range b.objects {
-		if kind := b.objects[i].GroupVersionKind(); kind.Kind != clusterv1.ClusterKind && !slices.Contains(kinds, kind) {
+	for i := range b.Objects {
+		if kind := b.Objects[i].GroupVersionKind(); kind.Kind != clusterv1.ClusterKind && !slices.Contains(kinds, kind) {
 			kinds = append(kinds, kind)
 		}
 	}
@@ -110,7 +113,7 @@ func (s staleObjects) listStaleObjects(ctx context.Context, namespace string) (s
 	for _, kind := range kinds {
 		list := &metav1.PartialObjectMetadataList{}
 		list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
-		if err := s.client.List(ctx, list, client.InNamespace(namespace)); ignoreAbsent(err) != nil {
+		if err := s.client.List(ctx, list, client.InNamespace(namespace)); livecluster.IgnoreAbsent(err) != nil {
 			return nil, err
 		}
 		for _, object := range list.Items {
@@ -126,21 +129,21 @@ func (s staleObjects) listStaleObjects(ctx context.Context, namespace string) (s
 
 // replaces reports whether the backup has a successor for an object of the snapshot. Nothing is restored into a previous namespace, so
 // a Secret or a ConfigMap that an application may share stays there.
-func replaces(b *blueprint, object *metav1.PartialObjectMetadata) bool {
+func replaces(b *files.Blueprint, object *metav1.PartialObjectMetadata) bool {
 	isData := object.GroupVersionKind().Group == ""
-	isOfHost := slices.ContainsFunc(b.hosts, func(h *infrav1.KThreesSSHHost) bool { return hostSecretName(h) == object.Name })
-	isOfCluster := isOfHost || object.Labels[clusterv1.ClusterNameLabel] == b.cluster.Name
-	mayBeShared := object.Namespace != b.cluster.Namespace && isData && !isOfCluster
-	return b.find(object.Kind, object.Name) != nil && !mayBeShared
+	isOfHost := slices.ContainsFunc(b.Hosts, func(h *infrav1.KThreesSSHHost) bool { return files.HostSecretName(h) == object.Name })
+	isOfCluster := isOfHost || object.Labels[clusterv1.ClusterNameLabel] == b.Cluster.Name
+	mayBeShared := object.Namespace != b.Cluster.Namespace && isData && !isOfCluster
+	return b.Find(object.Kind, object.Name) != nil && !mayBeShared
 }
 
 // listLostObjects returns KIND/NAME for the hosts in the cluster's pools, and for the Secrets that the providers have written for it.
 func (s staleObjects) listLostObjects(ctx context.Context, namespace client.InNamespace) (lost []string, _ error) {
 	b := s.blueprint
 	hosts, secrets := &infrav1.KThreesSSHHostList{}, &corev1.SecretList{}
-	err := cmp.Or(ignoreAbsent(s.client.List(ctx, hosts, namespace)), s.client.List(ctx, secrets, namespace, client.MatchingLabels{clusterv1.ClusterNameLabel: s.name}))
+	err := cmp.Or(livecluster.IgnoreAbsent(s.client.List(ctx, hosts, namespace)), s.client.List(ctx, secrets, namespace, client.MatchingLabels{clusterv1.ClusterNameLabel: s.name}))
 	for _, object := range hosts.Items {
-		if object.Spec.Pool == b.serverPool() || object.Spec.Pool == b.workerPool {
+		if object.Spec.Pool == b.ServerPool() || object.Spec.Pool == b.WorkerPool {
 			lost = append(lost, infrav1.HostKind+"/"+object.Name)
 		}
 	}
@@ -155,7 +158,7 @@ func (s staleObjects) listLostObjects(ctx context.Context, namespace client.InNa
 // forceDelete deletes an object as clusterctl move does, so that no provider cleans up after it.
 func (s staleObjects) forceDelete(ctx context.Context, object *metav1.PartialObjectMetadata) error {
 	kind := object.GroupVersionKind()
-	err := mergePatch(ctx, s.client, object, `{"metadata":{"finalizers":null,"annotations":{%q:""}}}`, clusterctlv1.DeleteForMoveAnnotation)
+	err := livecluster.MergePatch(ctx, s.client, object, `{"metadata":{"finalizers":null,"annotations":{%q:""}}}`, clusterctlv1.DeleteForMoveAnnotation)
 	if err == nil {
 		object.SetGroupVersionKind(kind)
 		err = s.client.Delete(ctx, object)
@@ -171,11 +174,11 @@ func (s staleObjects) deleteStaleNodes(ctx context.Context) error {
 		return err
 	}
 	stale := slices.DeleteFunc(nodes.Items, func(node corev1.Node) bool {
-		return !claim.IsID(node.Spec.ProviderID) || s.blueprint.machineWith(node.Spec.ProviderID) != nil
+		return !claim.IsID(node.Spec.ProviderID) || s.blueprint.MachineWith(node.Spec.ProviderID) != nil
 	})
 	// The scheduler must not use any of them for the successors of the Pods.
 	for i := range stale {
-		if err := mergePatch(ctx, s.client, &stale[i], `{"spec":{"unschedulable":true}}`); err != nil {
+		if err := livecluster.MergePatch(ctx, s.client, &stale[i], `{"spec":{"unschedulable":true}}`); err != nil {
 			return err
 		}
 	}

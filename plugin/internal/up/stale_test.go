@@ -6,13 +6,15 @@ import (
 	"github.com/stretchr/testify/assert"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/capk3s/capk3s/plugin/internal/up/files"
 )
 
 func TestReplaces_KeepsASharedSecretInThePreviousNamespace(t *testing.T) {
 	t.Parallel()
-	b := &blueprint{objects: make(objects, 1), cluster: &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "moved", Name: "lab"}}}
-	b.objects[0].SetKind("Secret")
-	b.objects[0].SetName("bucket")
+	b := &files.Blueprint{Objects: make(files.Objects, 1), Cluster: &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "moved", Name: "lab"}}}
+	b.Objects[0].SetKind("Secret")
+	b.Objects[0].SetName("bucket")
 	for name, tc := range map[string]struct {
 		metadata metav1.ObjectMeta
 		want     bool

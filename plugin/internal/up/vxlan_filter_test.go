@@ -9,6 +9,7 @@ import (
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
+	"github.com/capk3s/capk3s/plugin/internal/up/podnet"
 	"github.com/capk3s/capk3s/test/tier"
 )
 
@@ -67,7 +68,7 @@ func TestUp_KeepsAndLimitsTheUsersOwnVXLAN(t *testing.T) {
 	s.usePublicAddresses("")
 	output := s.up(s.editManifest("    serverConfig:\n", "    serverConfig:\n      flannelBackend: vxlan\n") + "--servers pi1")
 	assert.Contains(t, output, "Warning: host pi1 has the public address 192.88.99.11, and the cluster's backend VXLAN does not encrypt")
-	assert.EqualValues(t, vxlanBackend, s.controlPlane().Spec.KThreesConfigSpec.ServerConfig.FlannelBackend)
+	assert.EqualValues(t, podnet.VXLANBackend, s.controlPlane().Spec.KThreesConfigSpec.ServerConfig.FlannelBackend)
 	assert.FileExists(t, s.hosts[0].Path(filterService))
 
 	s.write("snapshot", s.snapshot())

@@ -21,6 +21,7 @@ import (
 
 	"github.com/capk3s/capk3s/plugin/internal/cli"
 	"github.com/capk3s/capk3s/plugin/internal/target"
+	"github.com/capk3s/capk3s/plugin/internal/up/providers"
 	"github.com/capk3s/capk3s/test/taskhost"
 	"github.com/capk3s/capk3s/test/tier"
 )
@@ -181,7 +182,7 @@ func TestUp_DiagnosesWhileClusterctlRuns(t *testing.T) {
 			if args[0] != "init" || args[1] == "list-images" {
 				return nil
 			}
-			return runLogged(r.progress, exec.CommandContext(ctx, "sh", "-c", `echo "Fetching providers"; echo "Waiting for cert-manager"; exec sleep 600`))
+			return providers.RunLogged(r.progress, exec.CommandContext(ctx, "sh", "-c", `echo "Fetching providers"; echo "Waiting for cert-manager"; exec sleep 600`))
 		}
 	}, func(text string) bool {
 		if strings.Contains(text, "exec format error") {

@@ -16,6 +16,7 @@ import (
 
 	"github.com/capk3s/capk3s/plugin/internal/cli"
 	"github.com/capk3s/capk3s/plugin/internal/target"
+	"github.com/capk3s/capk3s/plugin/internal/up/files"
 )
 
 // A webhook of the snapshot has no Pod at first, and may reject every request. A recovery therefore adds a match condition to each, which
@@ -39,7 +40,7 @@ func bypassCondition(agentNamespaces, webhookNamespaces []string) admissionv1.Ma
 		"^"+anyOf(slices.Concat(agentNamespaces, webhookNamespaces)...)+"$")
 	comesFromUsersPod := fmt.Sprintf("request.userInfo.username.startsWith('system:serviceaccount:') && !request.userInfo.username.matches(%q)",
 		"^system:serviceaccount:"+anyOf(agentNamespaces...)+":")
-	return admissionv1.MatchCondition{Name: recoveryTaint, Expression: "(" + createsUsersPod + ") || (" + comesFromUsersPod + ")"}
+	return admissionv1.MatchCondition{Name: files.RecoveryTaint, Expression: "(" + createsUsersPod + ") || (" + comesFromUsersPod + ")"}
 }
 
 // listAgentNamespaces returns the namespaces that have a DaemonSet on the hosts' network. No other Pod starts without that of the CNI.
@@ -114,7 +115,7 @@ func setBypass(ctx context.Context, c client.Client, bypass bool, selected func(
 	for _, config := range configs {
 		changed := false
 		for _, conditions := range config.conditions {
-			wanted := slices.DeleteFunc(slices.Clone(*conditions), func(c admissionv1.MatchCondition) bool { return c.Name == recoveryTaint })
+			wanted := slices.DeleteFunc(slices.Clone(*conditions), func(c admissionv1.MatchCondition) bool { return c.Name == files.RecoveryTaint })
 			if bypass {
 				wanted = append(wanted, bypassCondition(agentNamespaces, namespaces))
 			}
@@ -136,11 +137,11 @@ func (r *run) bypassOnFirstServer(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
 	b := r.blueprint
-	_, first := r.hosts.first(r.blueprint)
-	address, _, _ := net.SplitHostPort(first.spec.Address)
+	_, first := r.hosts.First(r.blueprint)
+	address, _, _ := net.SplitHostPort(first.Spec.Address)
 	direct, err := r.connect(target.Access{
-		Kubeconfig: r.files.kubeconfigFile(), Namespace: metav1.NamespaceSystem, Timeout: cli.RequestTimeout,
-		Server: "https://" + net.JoinHostPort(address, b.serverPort()), ServerName: b.cluster.Spec.ControlPlaneEndpoint.Host,
+		Kubeconfig: r.files.KubeconfigFile(), Namespace: metav1.NamespaceSystem, Timeout: cli.RequestTimeout,
+		Server: "https://" + net.JoinHostPort(address, b.ServerPort()), ServerName: b.Cluster.Spec.ControlPlaneEndpoint.Host,
 	})
 	if err != nil {
 		return err
