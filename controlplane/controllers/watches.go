@@ -60,7 +60,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		For(&controlplanev1.KThreesControlPlane{}, builder.WithPredicates(inShard, r.withoutRedundantResyncs())).
 		Watches(&controlplanev1.KThreesControlPlane{}, isolation.SpecChangesFirst(), inShard).
 		Watches(&clusterv1.Machine{}, toControlPlane, machines.IgnoreWorkerUpdates()).
-		Watches(&bootstrapv1.KThreesConfig{}, toControlPlane, onlyDeletions).
+		Watches(&bootstrapv1.KThreesConfig{}, toControlPlane, deletionsAndSpecChanges).
 		Watches(&corev1.Secret{}, toControlPlane).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(clusterToControlPlane), machines.IgnoreWorkerUpdates()).
 		WatchesRawSource(r.ClusterCache.GetClusterSource(controllerName, clusterToControlPlane, clustercache.WatchForProbeFailure(outageNotice))).
@@ -80,8 +80,15 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	return nil
 }
 
-// onlyDeletions is a predicate that passes only delete events. Other changes to KThreesConfigs and MachinePools need no
-// reconcile.
+// deletionsAndSpecChanges is the predicate for KThreesConfigs. A user edits a server's spec after changing that server by hand, for
+// example to encrypt Secrets, and the control plane's records follow it.
+var deletionsAndSpecChanges = predicate.Funcs{
+	CreateFunc:  func(event.CreateEvent) bool { return false },
+	UpdateFunc:  predicate.GenerationChangedPredicate{}.Update,
+	GenericFunc: func(event.GenericEvent) bool { return false },
+}
+
+// onlyDeletions is a predicate that passes only delete events. Other changes to MachinePools need no reconcile.
 var onlyDeletions = predicate.Funcs{
 	CreateFunc:  func(event.CreateEvent) bool { return false },
 	UpdateFunc:  func(event.UpdateEvent) bool { return false },

@@ -15,8 +15,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/test/envtest"
 )
@@ -69,6 +71,18 @@ func TestManager_FinishesDeletionAfterTheLastMachinePool(t *testing.T) {
 	require.Eventually(t, func() bool {
 		return apierrors.IsNotFound(env.Client.Get(ctx, client.ObjectKeyFromObject(f.controlPlane), f.controlPlane))
 	}, soon, 50*time.Millisecond)
+}
+
+func TestDeletionsAndSpecChanges_IgnoresTheStatus(t *testing.T) {
+	update := func(generation int64) event.UpdateEvent {
+		return event.UpdateEvent{
+			ObjectOld: &bootstrapv1.KThreesConfig{ObjectMeta: metav1.ObjectMeta{Generation: 1}},
+			ObjectNew: &bootstrapv1.KThreesConfig{ObjectMeta: metav1.ObjectMeta{Generation: generation}},
+		}
+	}
+	require.True(t, deletionsAndSpecChanges.Update(update(2)))
+	require.False(t, deletionsAndSpecChanges.Update(update(1)))
+	require.True(t, deletionsAndSpecChanges.Delete(event.DeleteEvent{}))
 }
 
 // A List that cannot use the index silently scans the namespace, so only this test notices if the reconciler stops using it.
