@@ -7,7 +7,6 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -86,7 +85,7 @@ func TestHostedBackup_RestoreAddsTheRecordToAControlPlaneFromGitUnlessItCouldSee
 		r := b.restore(t)
 		assert.Equal(t, 2, r.code, name)
 		assert.Contains(t, r.err, "could start an empty cluster", name)
-		secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: h.cluster.Namespace, Name: "c-ca"}}
+		secret := &corev1.Secret{Namespace: h.cluster.Namespace, Name: "c-ca"}
 		assert.True(t, apierrors.IsNotFound(env.Client.Get(t.Context(), client.ObjectKeyFromObject(secret), secret)), name)
 	}
 	for name, annotations := range unsafeAnnotations {

@@ -351,7 +351,7 @@ func TestBackup_HasTheSpareHostsOfItsPoolsAndTheirSecrets(t *testing.T) {
 	t.Parallel()
 	b := newBackupFixture(t)
 	for _, plural := range []string{"kthreessshhosts", "kthreessshmachines"} {
-		crd := &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: plural + "." + infrav1.GroupVersion.Group}}
+		crd := &apiextensionsv1.CustomResourceDefinition{Name: plural + "." + infrav1.GroupVersion.Group}
 		label := `{"metadata":{"labels":{"` + clusterv1.ProviderNameLabel + `":"infrastructure-k3s"}}}`
 		require.NoError(t, env.Client.Patch(t.Context(), crd, client.RawPatch(types.MergePatchType, []byte(label))))
 	}

@@ -112,9 +112,9 @@ func (h *hostedFixture) recreate(t *testing.T) {
 func (h *hostedFixture) pod(t *testing.T, name, controlPlane string) *corev1.Pod {
 	t.Helper()
 	pod := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: h.cluster.Namespace, Name: name, Labels: map[string]string{
+		Namespace: h.cluster.Namespace, Name: name, Labels: map[string]string{
 			controlplanev1.HostedLabel: controlPlane, clusterv1.ClusterNameLabel: h.cluster.Name,
-		}},
+		},
 		Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "k3s", Image: "k3s"}}},
 	}
 	env.Create(t, pod)

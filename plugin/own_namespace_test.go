@@ -26,12 +26,12 @@ func TestPlugins_FindOnlyTheManagementClusterItselfInItsOwnNamespace(t *testing.
 	env.Require(t)
 	kubeconfig := filepath.Join(t.TempDir(), "kubeconfig")
 	require.NoError(t, os.WriteFile(kubeconfig, env.KubeConfig, 0o600))
-	require.NoError(t, client.IgnoreAlreadyExists(env.Client.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: target.OwnNamespace}})))
+	require.NoError(t, client.IgnoreAlreadyExists(env.Client.Create(t.Context(), &corev1.Namespace{Name: target.OwnNamespace})))
 	create := func(t *testing.T, namespace, name string) *fixture {
 		f := &fixture{cluster: envtest.Cluster(namespace, name)}
 		env.Create(t, f.cluster)
 		f.controlPlane = envtest.ControlPlane(f.cluster)
-		workers := &clusterv1.MachineDeployment{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name + "-md", Labels: map[string]string{"of": name}}}
+		workers := &clusterv1.MachineDeployment{Namespace: namespace, Name: name + "-md", Labels: map[string]string{"of": name}}
 		workers.Spec.ClusterName = name
 		workers.Spec.Template.Spec = envtest.Machine(f.cluster, name).Spec
 		workers.Spec.Selector.MatchLabels = workers.Labels
@@ -63,7 +63,7 @@ func TestPlugins_FindOnlyTheManagementClusterItselfInItsOwnNamespace(t *testing.
 	}
 	named := []string{"lab", "k3cp/lab-control-plane", "md/lab-md"}
 	const selected = "md --selector of=lab"
-	own, system := create(t, target.OwnNamespace, "lab"), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: metav1.NamespaceSystem}}
+	own, system := create(t, target.OwnNamespace, "lab"), &corev1.Namespace{Name: metav1.NamespaceSystem}
 	env.Refresh(t, system)
 
 	t.Run("a copy in a different management cluster", func(t *testing.T) {

@@ -43,7 +43,7 @@ func (f *fixture) addShard(t *testing.T) *shard {
 	manager.Args = append(manager.Args, "--namespace="+f.cluster.Namespace, "--leader-elect-retry-period=300ms")
 	// The provider's clock is a day ahead.
 	renewed := time.Now().Add(24 * time.Hour)
-	s.lease = &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: "capk3s-control-plane"}, Spec: coordinationv1.LeaseSpec{
+	s.lease = &coordinationv1.Lease{Namespace: f.cluster.Namespace, Name: "capk3s-control-plane", Spec: coordinationv1.LeaseSpec{
 		HolderIdentity: new("pod_id"), LeaseDurationSeconds: new(int32(60)),
 		AcquireTime: &metav1.MicroTime{Time: renewed.Add(-time.Hour)}, RenewTime: &metav1.MicroTime{Time: renewed},
 	}}
@@ -221,10 +221,11 @@ func TestStatus_WarnsIfTheProvidersLackTheirCertManager(t *testing.T) {
 	require.NoError(t, env.Client.Delete(t.Context(), service))
 
 	// These are the labels in cert-manager's release.
-	certManager := &appsv1.Deployment{Spec: provider.deployment.Spec, ObjectMeta: metav1.ObjectMeta{
+	certManager := &appsv1.Deployment{
+		Spec:      provider.deployment.Spec,
 		Namespace: f.cluster.Namespace, Name: "cert-manager",
 		Labels: map[string]string{"app.kubernetes.io/name": "cert-manager", "app.kubernetes.io/component": "controller"},
-	}}
+	}
 	createUntilCleanup(t, certManager)
 	assert.False(t, warns())
 }

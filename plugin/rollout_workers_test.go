@@ -15,7 +15,7 @@ import (
 // machineDeployment creates a MachineDeployment of the fixture's Cluster.
 func (f *fixture) machineDeployment(t *testing.T, name string, labels map[string]string) *clusterv1.MachineDeployment {
 	t.Helper()
-	d := &clusterv1.MachineDeployment{ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: name, Labels: labels}}
+	d := &clusterv1.MachineDeployment{Namespace: f.cluster.Namespace, Name: name, Labels: labels}
 	d.Spec.ClusterName, d.Spec.Template.Spec = f.cluster.Name, envtest.Machine(f.cluster, name).Spec
 	d.Spec.Selector.MatchLabels = map[string]string{clusterv1.ClusterNameLabel: f.cluster.Name}
 	env.Create(t, d)

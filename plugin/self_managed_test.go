@@ -20,7 +20,7 @@ import (
 func managementUID(t *testing.T) types.UID {
 	t.Helper()
 	env.Require(t)
-	system := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: metav1.NamespaceSystem}}
+	system := &corev1.Namespace{Name: metav1.NamespaceSystem}
 	env.Refresh(t, system)
 	return system.UID
 }
@@ -71,7 +71,7 @@ func (c backupCase) apply(t *testing.T, cluster *clusterv1.Cluster, controlPlane
 	}
 	recordClusterUID(t, controlPlane, uid)
 	if c.hasSSHKey {
-		env.Create(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: cluster.Namespace, Name: cluster.Name + "-ssh-key"}})
+		env.Create(t, &corev1.Secret{Namespace: cluster.Namespace, Name: cluster.Name + "-ssh-key"})
 	}
 }
 

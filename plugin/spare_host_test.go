@@ -61,8 +61,8 @@ func TestUpgrade_RefusesK3s135ForAHostWithCgroupV1(t *testing.T) {
 	member := fleet.add(t, "c1", "v1.34.12+k3s1")
 	f := &fixture{cluster: member.cluster, controlPlane: member.controlPlane}
 	host := &infrav1.KThreesSSHHost{
-		ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: "a"},
-		Spec:       infrav1.KThreesSSHHostSpec{Pool: "p", Address: "localhost:1", SecretName: "ssh"},
+		Namespace: f.cluster.Namespace, Name: "a",
+		Spec: infrav1.KThreesSSHHostSpec{Pool: "p", Address: "localhost:1", SecretName: "ssh"},
 	}
 	env.Create(t, host)
 	host.Status.Machine = f.server(t, "m0", nil).Spec.InfrastructureRef.Name

@@ -13,7 +13,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/test/builder"
@@ -97,9 +96,9 @@ func TestTakeoverPlan_ReportsTheOperatorsActions(t *testing.T) {
 				m.Spec.Version, m.Labels[clusterv1.MachineControlPlaneLabel] = version, ""
 			})
 			tc.change(controlPlane, config, workers, machine)
-			deployment := &clusterv1.MachineDeployment{ObjectMeta: metav1.ObjectMeta{
+			deployment := &clusterv1.MachineDeployment{
 				Namespace: cluster.Namespace, Name: "workers", Labels: map[string]string{clusterv1.ClusterNameLabel: cluster.Name},
-			}}
+			}
 			deployment.Spec.ClusterName, deployment.Spec.Template.Spec = cluster.Name, envtest.Machine(cluster, "worker").Spec
 			deployment.Spec.Selector.MatchLabels = map[string]string{clusterv1.ClusterNameLabel: cluster.Name}
 			deployment.Spec.Template.Spec.Bootstrap.ConfigRef = clusterv1.ContractVersionedObjectReference{

@@ -170,7 +170,7 @@ func TestTokenRotateDryRun_ChecksTheFeatureGate(t *testing.T) {
 		"--feature-gates=AllAlpha=true,TokenRotation=false":                      false,
 	} {
 		labels := map[string]string{"cluster.x-k8s.io/provider": "control-plane-k3s"}
-		deployment := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: "manager", Labels: labels}}
+		deployment := &appsv1.Deployment{Namespace: f.cluster.Namespace, Name: "manager", Labels: labels}
 		deployment.Spec.Selector = &metav1.LabelSelector{MatchLabels: labels}
 		deployment.Spec.Template.Labels = labels
 		deployment.Spec.Template.Spec.Containers = []corev1.Container{{Name: "manager", Image: "manager", Args: strings.Fields(args)}}

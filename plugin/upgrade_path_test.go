@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/capk3s/capk3s/test/envtest"
@@ -19,7 +18,7 @@ func TestUpgrade_ChecksEachStepOfAClusterClass(t *testing.T) {
 		"unprepared": {older, "v1.36.1+k3s1", to},
 		"extension":  nil,
 	} {
-		class := &clusterv1.ClusterClass{ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: name}}
+		class := &clusterv1.ClusterClass{Namespace: f.cluster.Namespace, Name: name}
 		class.Spec.KubernetesVersions = listed
 		template := clusterv1.ClusterClassTemplateReference{APIVersion: "example.com/v1", Kind: "Template", Name: "t"}
 		class.Spec.Infrastructure.TemplateRef, class.Spec.ControlPlane.TemplateRef = template, template

@@ -5,7 +5,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
@@ -32,7 +31,7 @@ func TestUpgradeAndDiff_NameAFlagThatTheVersionRemoves(t *testing.T) {
 		m.Labels[clusterv1.MachineControlPlaneLabel], m.Spec.Version, m.Spec.ProviderID = "", from, "a"
 	})
 	env.Create(t, machine)
-	config, template := envtest.Config(machine), &bootstrapv1.KThreesConfigTemplate{ObjectMeta: metav1.ObjectMeta{Namespace: machine.Namespace, Name: "workers"}}
+	config, template := envtest.Config(machine), &bootstrapv1.KThreesConfigTemplate{Namespace: machine.Namespace, Name: "workers"}
 	config.Spec, template.Spec.Template.Spec = spec, spec
 	env.Create(t, config, template)
 

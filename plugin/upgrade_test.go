@@ -81,9 +81,9 @@ func (f *fleet) add(t *testing.T, name, version string, change ...func(*clusterv
 	m.cluster.Labels = map[string]string{"fleet": "a"}
 	env.Create(t, m.cluster)
 	m.controlPlane = envtest.ControlPlane(m.cluster, func(c *controlplanev1.KThreesControlPlane) { c.Spec.Version = version })
-	m.workers = &clusterv1.MachineDeployment{ObjectMeta: metav1.ObjectMeta{
+	m.workers = &clusterv1.MachineDeployment{
 		Namespace: m.cluster.Namespace, Name: name, Labels: map[string]string{clusterv1.ClusterNameLabel: name, clusterv1.ClusterTopologyOwnedLabel: ""},
-	}}
+	}
 	m.workers.Spec.ClusterName, m.workers.Spec.Template.Spec = name, envtest.Machine(m.cluster, name).Spec
 	m.workers.Spec.Template.Spec.Version = version
 	m.workers.Spec.Selector.MatchLabels = map[string]string{clusterv1.ClusterNameLabel: name}
@@ -159,8 +159,8 @@ func (f *fleet) reconcile(ctx context.Context, m *member) error {
 // versions returns the versions in the specs of a cluster's servers and workers.
 func (f *fleet) versions(t *testing.T, name string) []string {
 	t.Helper()
-	controlPlane := &controlplanev1.KThreesControlPlane{ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: name + "-control-plane"}}
-	workers := &clusterv1.MachineDeployment{ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: name}}
+	controlPlane := &controlplanev1.KThreesControlPlane{Namespace: f.cluster.Namespace, Name: name + "-control-plane"}
+	workers := &clusterv1.MachineDeployment{Namespace: f.cluster.Namespace, Name: name}
 	env.Refresh(t, controlPlane)
 	env.Refresh(t, workers)
 	return []string{controlPlane.Spec.Version, workers.Spec.Template.Spec.Version}

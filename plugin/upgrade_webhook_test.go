@@ -58,13 +58,14 @@ func TestUpgrade_DoesNotRetryAWebhookDenial(t *testing.T) {
 // createWebhook registers an admission webhook for control plane changes in the fleet's namespace.
 func (f *fleet) createWebhook(t *testing.T, at admissionv1.WebhookClientConfig) *admissionv1.ValidatingWebhookConfiguration {
 	t.Helper()
-	webhook := &admissionv1.ValidatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: f.cluster.Namespace}, Webhooks: []admissionv1.ValidatingWebhook{{
+	webhook := &admissionv1.ValidatingWebhookConfiguration{Name: f.cluster.Namespace, Webhooks: []admissionv1.ValidatingWebhook{{
 		Name: "control-planes.example.com", AdmissionReviewVersions: []string{"v1"}, SideEffects: new(admissionv1.SideEffectClassNone),
 		ClientConfig:      at,
 		NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: f.cluster.Namespace}},
-		Rules: []admissionv1.RuleWithOperations{{Operations: []admissionv1.OperationType{admissionv1.Update}, Rule: admissionv1.Rule{
-			APIGroups: []string{controlplanev1.GroupVersion.Group}, APIVersions: []string{"*"}, Resources: []string{"kthreescontrolplanes"},
-		}}},
+		Rules: []admissionv1.RuleWithOperations{{
+			Operations: []admissionv1.OperationType{admissionv1.Update},
+			APIGroups:  []string{controlplanev1.GroupVersion.Group}, APIVersions: []string{"*"}, Resources: []string{"kthreescontrolplanes"},
+		}},
 	}}}
 	env.Create(t, webhook)
 	t.Cleanup(func() { _ = env.Client.Delete(context.Background(), webhook) })

@@ -15,7 +15,7 @@ import (
 func TestVersion_ShowsTheInstalledProviders(t *testing.T) {
 	f := newFixture(t)
 	labels := map[string]string{"cluster.x-k8s.io/provider": "control-plane-k3s"}
-	deployment := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: "manager", Labels: labels}}
+	deployment := &appsv1.Deployment{Namespace: f.cluster.Namespace, Name: "manager", Labels: labels}
 	deployment.Spec.Selector = &metav1.LabelSelector{MatchLabels: labels}
 	deployment.Spec.Template.Labels = labels
 	deployment.Spec.Template.Spec.Containers = []corev1.Container{{Name: "proxy", Image: "proxy:v1"}, {Name: "manager", Image: "example.com/capk3s:v0.6.0"}}

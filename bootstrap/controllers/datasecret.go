@@ -70,9 +70,7 @@ func (r *Reconciler) writeDataSecret(ctx context.Context, s *scope, node *nodeco
 		return nil
 	}
 	secret := withOwner(&corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: s.config.Namespace, Name: s.config.Name, Labels: map[string]string{clusterv1.ClusterNameLabel: s.cluster.Name},
-		},
+		Namespace: s.config.Namespace, Name: s.config.Name, Labels: map[string]string{clusterv1.ClusterNameLabel: s.cluster.Name},
 		Type: clusterv1.ClusterSecretType,
 		Data: content,
 	}, s.config)

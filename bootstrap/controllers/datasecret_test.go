@@ -75,7 +75,7 @@ func (f *fixture) allowNoSecrets() {
 	f.t.Helper()
 	none := corev1.ResourceList{corev1.ResourceSecrets: resource.MustParse("0")}
 	quota := &corev1.ResourceQuota{
-		ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: "none"}, Spec: corev1.ResourceQuotaSpec{Hard: none},
+		Namespace: f.cluster.Namespace, Name: "none", Spec: corev1.ResourceQuotaSpec{Hard: none},
 	}
 	env.Create(f.t, quota)
 	f.updateStatus(quota, func() { quota.Status = corev1.ResourceQuotaStatus{Hard: none, Used: none} })
@@ -86,19 +86,17 @@ func (f *fixture) allowNoSecrets() {
 func (f *fixture) denySecretsByPolicy() {
 	f.t.Helper()
 	policy := &admissionv1.ValidatingAdmissionPolicy{
-		ObjectMeta: metav1.ObjectMeta{Name: "no-data"},
+		Name: "no-data",
 		Spec: admissionv1.ValidatingAdmissionPolicySpec{
 			MatchConstraints: &admissionv1.MatchResources{ResourceRules: []admissionv1.NamedRuleWithOperations{{
-				RuleWithOperations: admissionv1.RuleWithOperations{
-					Operations: []admissionv1.OperationType{admissionv1.Create},
-					Rule:       admissionv1.Rule{APIGroups: []string{""}, APIVersions: []string{"v1"}, Resources: []string{"secrets"}},
-				},
+				Operations: []admissionv1.OperationType{admissionv1.Create},
+				APIGroups:  []string{""}, APIVersions: []string{"v1"}, Resources: []string{"secrets"},
 			}}},
 			Validations: []admissionv1.Validation{{Expression: "false", MessageExpression: `"no " + string(object.data["format"])`}},
 		},
 	}
 	binding := &admissionv1.ValidatingAdmissionPolicyBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: "no-data"},
+		Name: "no-data",
 		Spec: admissionv1.ValidatingAdmissionPolicyBindingSpec{
 			PolicyName: "no-data", ValidationActions: []admissionv1.ValidationAction{admissionv1.Deny},
 			MatchResources: &admissionv1.MatchResources{

@@ -20,7 +20,7 @@ import (
 func (f *fixture) machinePool(version string) *clusterv1.MachinePool {
 	f.t.Helper()
 	pool := &clusterv1.MachinePool{
-		ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: "p", Labels: map[string]string{clusterv1.ClusterNameLabel: "c"}},
+		Namespace: f.cluster.Namespace, Name: "p", Labels: map[string]string{clusterv1.ClusterNameLabel: "c"},
 		Spec: clusterv1.MachinePoolSpec{
 			ClusterName: "c",
 			Template:    clusterv1.MachineTemplateSpec{Spec: envtest.Machine(f.cluster, "p").Spec},
@@ -35,11 +35,9 @@ func (f *fixture) machinePool(version string) *clusterv1.MachinePool {
 func (f *fixture) poolConfig(pool *clusterv1.MachinePool, name string, spec bootstrapv1.KThreesConfigSpec) *bootstrapv1.KThreesConfig {
 	f.t.Helper()
 	config := &bootstrapv1.KThreesConfig{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: f.cluster.Namespace, Name: name, Labels: map[string]string{clusterv1.ClusterNameLabel: "c"},
-			OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(pool, clusterv1.GroupVersion.WithKind("MachinePool"))},
-		},
-		Spec: spec,
+		Namespace: f.cluster.Namespace, Name: name, Labels: map[string]string{clusterv1.ClusterNameLabel: "c"},
+		OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(pool, clusterv1.GroupVersion.WithKind("MachinePool"))},
+		Spec:            spec,
 	}
 	env.Create(f.t, config)
 	return config

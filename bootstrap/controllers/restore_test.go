@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
@@ -49,7 +48,7 @@ func TestReconcile_ARestoredServerChecksPreviousServersUnlessItDiscardsThem(t *t
 	for i, name := range []string{"active", "held"} {
 		address := fmt.Sprint("192.0.2.", i+1)
 		f.machine(name, bootstrapv1.RoleJoin, func(m *clusterv1.Machine, _ *bootstrapv1.KThreesConfig) { m.Finalizers = []string{"example.com/hold"} })
-		machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: name}}
+		machine := &clusterv1.Machine{Namespace: f.cluster.Namespace, Name: name}
 		env.Refresh(t, machine)
 		machine.Status.Addresses = clusterv1.MachineAddresses{{Type: clusterv1.MachineInternalIP, Address: address}}
 		require.NoError(t, env.Client.Status().Update(t.Context(), machine))

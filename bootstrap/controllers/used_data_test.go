@@ -38,7 +38,7 @@ func (f *fixture) take(config *bootstrapv1.KThreesConfig) {
 
 func (f *fixture) machineOf(config *bootstrapv1.KThreesConfig) *clusterv1.Machine {
 	f.t.Helper()
-	machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: config.Namespace, Name: config.Name}}
+	machine := &clusterv1.Machine{Namespace: config.Namespace, Name: config.Name}
 	env.Refresh(f.t, machine)
 	return machine
 }

@@ -9,7 +9,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -53,7 +52,7 @@ func TestReconcile_ReportsEachMissingInput(t *testing.T) {
 			},
 			reason: bootstrapv1.WaitingForVersionReason, message: "Waiting for spec.version of Machine m",
 			then: func(f *fixture) {
-				machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: "m"}}
+				machine := &clusterv1.Machine{Namespace: f.cluster.Namespace, Name: "m"}
 				f.update(machine, func() { machine.Spec.Version = envtest.Version })
 			},
 		},
@@ -233,7 +232,7 @@ func TestReconcile_CertificatesAndTokenAreNeverWritten(t *testing.T) {
 	before := &corev1.SecretList{}
 	require.NoError(t, env.Client.List(ctx, before, client.InNamespace(f.cluster.Namespace)))
 	for _, order := range []string{bootstrapv1.RoleInit, bootstrapv1.RoleJoin, "worker"} {
-		config := &bootstrapv1.KThreesConfig{ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: order}}
+		config := &bootstrapv1.KThreesConfig{Namespace: f.cluster.Namespace, Name: order}
 		f.mustReconcile(config)
 	}
 	for i := range before.Items {
@@ -280,7 +279,7 @@ func TestReconcile_LeavesConfigsOfAnotherInstanceAlone(t *testing.T) {
 func TestReconcile_WithoutOwnerOrClusterWaitsQuietly(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t).complete().initialize()
-	orphan := &bootstrapv1.KThreesConfig{ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: "orphan"}}
+	orphan := &bootstrapv1.KThreesConfig{Namespace: f.cluster.Namespace, Name: "orphan"}
 	env.Create(t, orphan)
 	named := f.machine("other", "worker", func(m *clusterv1.Machine, _ *bootstrapv1.KThreesConfig) { m.Spec.Bootstrap.ConfigRef.Name = "another" })
 	lonely := f.machine("lonely", "worker", func(m *clusterv1.Machine, _ *bootstrapv1.KThreesConfig) { m.Spec.ClusterName = "nowhere" })
@@ -290,7 +289,7 @@ func TestReconcile_WithoutOwnerOrClusterWaitsQuietly(t *testing.T) {
 		require.Empty(t, f.counter.Writes(), config.Name)
 		require.Nil(t, f.secret(config))
 	}
-	gone := &bootstrapv1.KThreesConfig{ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: "gone"}}
+	gone := &bootstrapv1.KThreesConfig{Namespace: f.cluster.Namespace, Name: "gone"}
 	_, err := f.r.Reconcile(ctx, requestFor(gone.Namespace, gone.Name)[0])
 	require.NoError(t, err)
 	require.True(t, apierrors.IsNotFound(env.Client.Get(ctx, client.ObjectKeyFromObject(gone), gone)))

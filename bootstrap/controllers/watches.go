@@ -72,7 +72,7 @@ func requestFor(namespace, name string) []reconcile.Request {
 	if name == "" {
 		return nil
 	}
-	return []reconcile.Request{{NamespacedName: types.NamespacedName{Namespace: namespace, Name: name}}}
+	return []reconcile.Request{{Namespace: namespace, Name: name}}
 }
 
 // ownerPredicate filters out updates of a Machine or MachinePool unless they change a field that the reconciler reads.

@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
@@ -91,8 +90,8 @@ func TestCompare_ReplacesWhatARestartCannotApply(t *testing.T) {
 // The Secrets of the current spec no longer exist.
 func TestUpdateFiles_WritesAndRemovesFilesAndSettingsFromSecrets(t *testing.T) {
 	reader := fake.NewClientBuilder().WithObjects(&corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "new"},
-		Data:       map[string][]byte{"etcd-s3-access-key": []byte("id"), "etcd-s3-secret-key": []byte("hunter2"), "mirrors": []byte("mirrors: {}\n")},
+		Namespace: "ns", Name: "new",
+		Data: map[string][]byte{"etcd-s3-access-key": []byte("id"), "etcd-s3-secret-key": []byte("hunter2"), "mirrors": []byte("mirrors: {}\n")},
 	}).Build()
 	update := Update{
 		Namespace: "ns", Endpoint: k3s.Endpoint{Host: "lb", Port: 6443},
@@ -118,7 +117,7 @@ func TestUpdateFiles_WritesAndRemovesFilesAndSettingsFromSecrets(t *testing.T) {
 
 func TestUpdateFiles_RefusesASecretWithClusterCredentials(t *testing.T) {
 	reader := fake.NewClientBuilder().WithObjects(&corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "ca"}, Type: "cluster.x-k8s.io/secret", Data: map[string][]byte{"tls.key": []byte("{}")},
+		Namespace: "ns", Name: "ca", Type: "cluster.x-k8s.io/secret", Data: map[string][]byte{"tls.key": []byte("{}")},
 	}).Build()
 	desired := yamlSpec(t, `agentConfig: {registries: {contentFrom: {secret: {name: ca, key: tls.key}}}}`)
 	update := Update{Namespace: "ns", Current: yamlSpec(t, ""), Desired: desired}

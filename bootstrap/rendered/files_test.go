@@ -7,7 +7,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
@@ -96,7 +95,7 @@ func TestUpdateChanges_KeepsWhatACommandDidToAStaticPod(t *testing.T) {
 
 func TestUpdateChanges_ReadsOnlyTheNewSecretOfAFile(t *testing.T) {
 	reader := fake.NewClientBuilder().WithObjects(&corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "new"}, Data: map[string][]byte{"k": []byte("next")},
+		Namespace: "ns", Name: "new", Data: map[string][]byte{"k": []byte("next")},
 	}).Build()
 	spec := func(secret string) *bootstrapv1.KThreesConfigSpec {
 		return yamlSpec(t, `files: [{path: `+manifestFile+`, permissions: "0600", contentFrom: {secret: {name: `+secret+`, key: k}}}]`)

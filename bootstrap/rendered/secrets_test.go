@@ -6,7 +6,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
@@ -17,8 +16,8 @@ import (
 func TestCheckWithSecrets_ReportsUnusableSecrets(t *testing.T) {
 	data := map[string][]byte{"key": []byte("hunter2!")}
 	reader := fake.NewClientBuilder().WithObjects(
-		&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "plain"}, Data: data},
-		&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "ca"}, Data: data, Type: clusterv1.ClusterSecretType},
+		&corev1.Secret{Namespace: "ns", Name: "plain", Data: data},
+		&corev1.Secret{Namespace: "ns", Name: "ca", Data: data, Type: clusterv1.ClusterSecretType},
 	).Build()
 	source := func(name, key string) bootstrapv1.FileSource {
 		return bootstrapv1.FileSource{Secret: bootstrapv1.SecretFileSource{Name: name, Key: key}}

@@ -37,7 +37,7 @@ func TestReconcile_PropagatesMetadataInPlace(t *testing.T) {
 	require.Len(t, machines, 1)
 	require.Equal(t, name, machines[0].Name, "no rollout")
 	assert.Equal(t, new(int32(30)), machines[0].Spec.Deletion.NodeDrainTimeoutSeconds)
-	config := &bootstrapv1.KThreesConfig{ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: name}}
+	config := &bootstrapv1.KThreesConfig{Namespace: f.cluster.Namespace, Name: name}
 	env.Refresh(t, config)
 	for _, object := range []client.Object{&machines[0], config, f.infraMachine(t, name)} {
 		assert.Equal(t, "b", object.GetLabels()["team"], "%T", object)
@@ -83,7 +83,7 @@ func TestReconcile_PropagatesTheWatchFilterLabel(t *testing.T) {
 		machines := f.listMachines(t)
 		require.Len(t, machines, 1)
 		require.Equal(t, name, machines[0].Name, "no rollout")
-		config := &bootstrapv1.KThreesConfig{ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: name}}
+		config := &bootstrapv1.KThreesConfig{Namespace: f.cluster.Namespace, Name: name}
 		env.Refresh(t, config)
 		for _, object := range []client.Object{&machines[0], config, f.infraMachine(t, name)} {
 			assert.Equal(t, want, object.GetLabels()[clusterv1.WatchLabel], "%T", object)

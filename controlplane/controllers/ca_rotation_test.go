@@ -206,7 +206,7 @@ func TestCertificatesCondition_ReportsMissingRootCA(t *testing.T) {
 	s.credentials.Certificates = set
 	require.Empty(t, s.credentialsReport().CertificatesCondition().Message)
 
-	root := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: in.Cluster.Namespace, Name: certs.Root.SecretName("c1")}}
+	root := &corev1.Secret{Namespace: in.Cluster.Namespace, Name: certs.Root.SecretName("c1")}
 	require.NoError(t, env.Client.Delete(context.Background(), root))
 	in.Initialized, in.Fingerprints = true, set.Fingerprints()
 	s.credentials.Certificates, err = certs.Reconcile(context.Background(), in)

@@ -20,7 +20,6 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/pkg/certs"
-	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/test/envtest"
@@ -348,10 +347,10 @@ func newCertificatesInput(t *testing.T) certs.Input {
 	cluster := envtest.Cluster(env.Namespace(t), "c1")
 	controlPlane := envtest.ControlPlane(cluster)
 	env.Create(t, cluster, controlPlane)
-	return certs.Input{Keeper: clustersecret.Keeper{
+	return certs.Input{
 		Client: env.Client, APIReader: env.Client, Recorder: events.NewFakeRecorder(10), Cluster: cluster, ControlPlane: controlPlane,
 		Now: testTime,
-	}}
+	}
 }
 
 func TestMachineConditions_NameTheProblem(t *testing.T) {

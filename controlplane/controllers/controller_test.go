@@ -73,7 +73,7 @@ func TestReconcile_InvalidKubeconfigDoesNotBlockInitialization(t *testing.T) {
 	f.run(t, 2)
 	machines := f.listMachines(t)
 	require.Len(t, machines, 1)
-	config := &bootstrapv1.KThreesConfig{ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: machines[0].Name}}
+	config := &bootstrapv1.KThreesConfig{Namespace: f.cluster.Namespace, Name: machines[0].Name}
 	env.Refresh(t, config)
 	assert.Equal(t, bootstrapv1.RoleInit, config.Annotations[bootstrapv1.BootstrapRoleAnnotation])
 	env.Refresh(t, secret)
@@ -203,9 +203,9 @@ func TestReconcile_DeletesOnlyItsOwnUnclaimedConfigs(t *testing.T) {
 	f.run(t, 2)
 	s := &machines.Group{Cluster: f.cluster, ControlPlane: f.controlPlane}
 	unclaimed := func(name string, owners ...metav1.OwnerReference) *bootstrapv1.KThreesConfig {
-		return &bootstrapv1.KThreesConfig{ObjectMeta: metav1.ObjectMeta{
+		return &bootstrapv1.KThreesConfig{
 			Namespace: f.cluster.Namespace, Name: name, Labels: s.Labels(), OwnerReferences: owners,
-		}}
+		}
 	}
 	staleOwner := f.ownerReference()
 	staleOwner.UID = "stale"

@@ -34,7 +34,7 @@ func (f *fixture) loseServersAndToken(t *testing.T) *token.Token {
 	require.NoError(t, env.Client.Delete(t.Context(), &f.listMachines(t)[0]))
 	f.run(t, 1)
 	require.NoError(t, env.Client.Delete(t.Context(), &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: token.SecretName(f.cluster.Name)},
+		Namespace: f.cluster.Namespace, Name: token.SecretName(f.cluster.Name),
 	}))
 	return lost
 }

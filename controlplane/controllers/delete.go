@@ -169,7 +169,7 @@ func (r *Reconciler) deleteWithoutCluster(ctx context.Context, controlPlane *con
 	if name == "" {
 		return false, nil
 	}
-	group := machines.Group{ControlPlane: controlPlane, Cluster: &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: controlPlane.Namespace, Name: name}}}
+	group := machines.Group{ControlPlane: controlPlane, Cluster: &clusterv1.Cluster{Namespace: controlPlane.Namespace, Name: name}}
 	if own, _, err := group.List(ctx, r.APIReader); err != nil || len(own) > 0 {
 		return false, err
 	}

@@ -36,10 +36,11 @@ func (f *fixture) deleteCluster(t *testing.T) {
 func (f *fixture) successor(t *testing.T) *fixture {
 	t.Helper()
 	next := *f
-	next.controlPlane = &controlplanev1.KThreesControlPlane{Spec: f.controlPlane.Spec, ObjectMeta: metav1.ObjectMeta{
+	next.controlPlane = &controlplanev1.KThreesControlPlane{
+		Spec:      f.controlPlane.Spec,
 		Namespace: f.cluster.Namespace, Name: "another", Finalizers: []string{controlplanev1.Finalizer},
 		OwnerReferences: []metav1.OwnerReference{clustersecret.ClusterReference(f.cluster)},
-	}}
+	}
 	env.Create(t, next.controlPlane)
 	f.cluster.Spec.ControlPlaneRef.Name = next.controlPlane.Name
 	require.NoError(t, env.Client.Update(t.Context(), f.cluster))
@@ -192,7 +193,7 @@ func TestReconcile_DeletedClusterLeavesKeysOnlyForExternalData(t *testing.T) {
 				f.run(t, 3)
 			}
 			if tc.terminating {
-				require.NoError(t, env.Client.Delete(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: f.cluster.Namespace}}))
+				require.NoError(t, env.Client.Delete(t.Context(), &corev1.Namespace{Name: f.cluster.Namespace}))
 			}
 			recorder := events.NewFakeRecorder(100)
 			f.Recorder = recorder
@@ -224,7 +225,7 @@ func TestLabelledToControlPlane_EnqueuesOwnerAndReferencedControlPlane(t *testin
 	f.cluster.Spec.ControlPlaneRef.Name = "another"
 	require.NoError(t, env.Client.Update(context.Background(), f.cluster))
 	require.ElementsMatch(t, []ctrl.Request{
-		{NamespacedName: client.ObjectKey{Namespace: f.cluster.Namespace, Name: "another"}},
+		{Namespace: f.cluster.Namespace, Name: "another"},
 		{NamespacedName: client.ObjectKeyFromObject(f.controlPlane)},
 	}, f.labelledToControlPlane(context.Background(), machine))
 }

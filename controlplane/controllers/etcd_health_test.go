@@ -126,7 +126,7 @@ func TestDecide_BlamesTheFailingMemberIfANewServerCannotJoin(t *testing.T) {
 func TestRequireFreshHealth_RefusesAnAdmittedStepAfterTenSeconds(t *testing.T) {
 	s, p := probedScope(3, etcdprobe.Result{State: etcdprobe.Healthy, At: time.Now().Add(-11 * time.Second)}), &plan{}
 	require.NoError(t, s.requireFreshHealth(p))
-	require.Nil(t, p.admit(s, disruption{machineChange: machineChange{create: &machines.Creation{}}}))
+	require.Nil(t, p.admit(s, disruption{create: &machines.Creation{}}))
 	require.ErrorIs(t, s.requireFreshHealth(p), errStaleHealth)
 }
 
@@ -152,7 +152,7 @@ func TestAct_TakesNoAdmittedStepWithStaleProbes(t *testing.T) {
 	require.NoError(t, f.loadRecords(t.Context(), s))
 	s.remote = slowDeletion{s: s}
 
-	creation := &plan{disrupts: true, deleteNodes: []*corev1.Node{{}}, machineChange: machineChange{create: &machines.Creation{}}}
+	creation := &plan{disrupts: true, deleteNodes: []*corev1.Node{{}}, create: &machines.Creation{}}
 	require.ErrorIs(t, f.act(t.Context(), s, creation), errStaleHealth)
 	assert.Empty(t, f.listMachines(t))
 

@@ -96,7 +96,7 @@ func TestDecide_HoldsDeletingServerUntilItsMemberIsRemoved(t *testing.T) {
 		{name: "one of two voters has a Node that may belong to the Machine", servers: 2, change: func(s *scope) {
 			boot(neverJoined(s, name), time.Hour)
 			s.workload.Members = append(s.workload.Members, k3s.Member{Name: "host-7-1"})
-			s.workload.Nodes["host-7"] = &corev1.Node{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{k3s.EtcdNodeNameAnnotation: "host-7-1"}}}
+			s.workload.Nodes["host-7"] = &corev1.Node{Annotations: map[string]string{k3s.EtcdNodeNameAnnotation: "host-7-1"}}
 		}, waits: "etcd member host-7-1. This may be the server of Machine m1"},
 		{name: "one of two voters has no Node and a different address", servers: 2, change: func(s *scope) {
 			atAddress(s, boot(neverJoined(s, name), time.Minute), memberOf(name))
@@ -355,8 +355,8 @@ func TestObserve_ReadsEtcdLeaseHolderOnlyBeforeARemoval(t *testing.T) {
 	env.Require(t)
 	ctx := context.Background()
 	lease := &coordinationv1.Lease{
-		ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: k3s.EtcdLease},
-		Spec:       coordinationv1.LeaseSpec{HolderIdentity: new("m1")},
+		Namespace: metav1.NamespaceSystem, Name: k3s.EtcdLease,
+		Spec: coordinationv1.LeaseSpec{HolderIdentity: new("m1")},
 	}
 	env.Create(t, lease)
 	t.Cleanup(func() { require.NoError(t, env.Client.Delete(ctx, lease)) })

@@ -34,14 +34,14 @@ func TestCertificatesCondition_NamesMachinesThatAreNotRenewed(t *testing.T) {
 		"renewing": {recorded: soon, renews: "true"},
 	} {
 		s.probes[memberOf(name)] = etcdprobe.Result{CertificateExpiry: machine.seen}
-		objects.WithObjects(&bootstrapv1.KThreesConfig{ObjectMeta: metav1.ObjectMeta{
+		objects.WithObjects(&bootstrapv1.KThreesConfig{
 			Namespace: s.Cluster.Namespace, Name: name + "-config", Labels: map[string]string{clusterv1.ClusterNameLabel: s.Cluster.Name},
 			Annotations: map[string]string{
 				clusterv1.MachineCertificatesExpiryDateAnnotation: machine.recorded.Format(time.RFC3339),
 				renewal.Annotation: machine.renews,
 			},
 			OwnerReferences: []metav1.OwnerReference{{Name: name, Controller: new(true)}},
-		}})
+		})
 	}
 	require.NoError(t, (&Reconciler{Client: objects.Build()}).readExpiring(t.Context(), s))
 	assert.Contains(t, s.credentialsReport().CertificatesCondition().Message, "within 30 days: m0, old. ")

@@ -82,13 +82,13 @@ func (p *plan) admit(s *scope, d disruption) *refusal.Error {
 func (p *plan) planCreate(s *scope, c change, creation machines.Creation, checks ...check) {
 	if !p.waitFor(c, failed(s, checks...)...) {
 		creation.FailureDomain = s.NextFailureDomain(s.toReplace().Difference(s.passedOver()))
-		p.waitFor(c, p.admit(s, disruption{machineChange: machineChange{create: &creation}}))
+		p.waitFor(c, p.admit(s, disruption{create: &creation}))
 	}
 }
 
 // planDelete adds the deletion of a Machine to the plan if [plan.admit] allows it.
 func (p *plan) planDelete(s *scope, machine *clusterv1.Machine) {
-	p.waitFor(scaleDown, p.admit(s, disruption{machineChange: machineChange{delete: machine}}))
+	p.waitFor(scaleDown, p.admit(s, disruption{delete: machine}))
 }
 
 // mayChangeMachines returns an error if the creation or deletion of a Machine must wait for a different operation.

@@ -144,9 +144,9 @@ func TestDecide_RequiresSnapshotBeforeRollout(t *testing.T) {
 // The planners' own checks are skipped here, so the gate alone must stop each kind of disruption.
 func TestAdmit_BlocksEveryDisruptionThatWouldLoseQuorum(t *testing.T) {
 	for name, of := range map[string]func(*scope) disruption{
-		"deletion": func(s *scope) disruption { return disruption{machineChange: machineChange{delete: s.Machines["m0"]}} },
+		"deletion": func(s *scope) disruption { return disruption{delete: s.Machines["m0"]} },
 		"remediation": func(s *scope) disruption {
-			return disruption{machineChange: machineChange{delete: s.Machines["m0"], remediate: &machines.Remediation{Machine: "m0"}}}
+			return disruption{delete: s.Machines["m0"], remediate: &machines.Remediation{Machine: "m0"}}
 		},
 		"member removal": func(s *scope) disruption {
 			return disruption{remove: &removal{machine: s.Machines["m0"], node: s.workload.Nodes["m0"], member: memberOf("m0")}}

@@ -146,9 +146,9 @@ func TestNewUpdate_RewindsOnlyASoleEtcdMemberThatOptedIn(t *testing.T) {
 
 func TestAdmit_BlocksOtherDisruptionsUntilAnUpdateIsOverdue(t *testing.T) {
 	for name, of := range map[string]func(*scope) disruption{
-		"creation":                    func(*scope) disruption { return disruption{machineChange: machineChange{create: &machines.Creation{}}} },
-		"deletion":                    func(s *scope) disruption { return disruption{machineChange: machineChange{delete: s.Machines["m1"]}} },
-		"deletion of the same server": func(s *scope) disruption { return disruption{machineChange: machineChange{delete: s.Machines["m0"]}} },
+		"creation":                    func(*scope) disruption { return disruption{create: &machines.Creation{}} },
+		"deletion":                    func(s *scope) disruption { return disruption{delete: s.Machines["m1"]} },
+		"deletion of the same server": func(s *scope) disruption { return disruption{delete: s.Machines["m0"]} },
 		"restart":                     func(s *scope) disruption { return disruption{restart: s.Machines["m1"]} },
 		"member removal": func(s *scope) disruption {
 			return disruption{remove: &removal{machine: s.Machines["m1"], node: s.workload.Nodes["m1"], member: memberOf("m1")}}
@@ -199,10 +199,10 @@ func TestMayRestart_WaitsForAWorkersUpdateOnlyWithASingleServer(t *testing.T) {
 		require.NoError(t, err)
 		scheme := runtime.NewScheme()
 		require.NoError(t, clusterv1.AddToScheme(scheme))
-		r := &Reconciler{Client: fake.NewClientBuilder().WithScheme(scheme).WithObjects(&clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{
+		r := &Reconciler{Client: fake.NewClientBuilder().WithScheme(scheme).WithObjects(&clusterv1.Machine{
 			Namespace: "ns", Name: "w", Labels: map[string]string{clusterv1.ClusterNameLabel: "c1"},
 			Annotations: map[string]string{controlplanev1.InPlaceUpdateAnnotation: record},
-		}}).Build()}
+		}).Build()}
 		r.readRestartingWorkers(t.Context(), s)
 		assert.Equal(t, tc.want, messageOf((&plan{}).mayRestart(s, s.Machines["m0"])), "%+v", tc)
 	}

@@ -174,7 +174,7 @@ func TestAdmit_BlocksADeletionThatTheUserHasNotAllowed(t *testing.T) {
 	s := protectedScope()
 	strategy := &s.ControlPlane.Spec.Rollout.Strategy
 	reason := func() string {
-		if blocked := (&plan{}).admit(s, disruption{machineChange: machineChange{delete: s.Machines["m0"]}}); blocked != nil {
+		if blocked := (&plan{}).admit(s, disruption{delete: s.Machines["m0"]}); blocked != nil {
 			return blocked.Reason
 		}
 		return ""

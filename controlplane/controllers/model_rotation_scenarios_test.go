@@ -68,7 +68,7 @@ func inEachPhase(t *testing.T, fault func(*model)) {
 // requestRotationOf returns a running cluster whose user has just requested new tokens.
 func requestRotationOf(t *testing.T, shape topology) *rotationScenario {
 	t.Helper()
-	c := &rotationScenario{scenario: scenario{model: newPlainModel(1), t: t}}
+	c := &rotationScenario{model: newPlainModel(1), t: t}
 	if shape.external {
 		c.useExternalDatastore()
 	}

@@ -92,8 +92,8 @@ func (m *model) useTokenOfOlderProvider() {
 	m.logf("the cluster has no agent token")
 	name := token.SecretName(m.cluster.Name)
 	m.api.secrets[name] = &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: m.cluster.Namespace, Name: name, ResourceVersion: "1"},
-		Type:       clusterv1.ClusterSecretType, Data: map[string][]byte{"value": []byte("0123456789abcdef0123456789abcdef")},
+		Namespace: m.cluster.Namespace, Name: name, ResourceVersion: "1",
+		Type: clusterv1.ClusterSecretType, Data: map[string][]byte{"value": []byte("0123456789abcdef0123456789abcdef")},
 	}
 	m.noteTokens(m.api.secrets[name])
 }
@@ -297,9 +297,10 @@ func (m *model) saveToBucket(name string) string {
 	}
 	t, label := m.tokens, s.tokens.process.token
 	name = fmt.Sprintf("%s-%s-%d", name, s.name, m.now.Unix())
-	t.bucket = append(t.bucket, modelSnapshot{keys: t.stored, cas: m.pki.stored, Snapshot: snapshot.Snapshot{
+	t.bucket = append(t.bucket, modelSnapshot{
+		keys: t.stored, cas: m.pki.stored,
 		Name: name, Location: snapshot.SettingsOf(m.controlPlane).Bucket.Location(name), Created: metav1.NewTime(m.now), TokenHash: k3s.TokenHash(label),
-	}})
+	})
 	m.snapshots = append(m.snapshots, t.bucket[len(t.bucket)-1].Snapshot)
 	m.logf("K3s saves snapshot %s, which opens with %s and is labeled with token %d", name, t.openers(), t.number(label))
 	if !t.stored.opensWith(label) {

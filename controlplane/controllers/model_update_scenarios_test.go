@@ -35,7 +35,7 @@ type updateScenario struct {
 // startInPlaceCluster returns a running cluster with a MachineHealthCheck.
 func startInPlaceCluster(t *testing.T, shape topology, options controlplanev1.InPlaceSpec) *updateScenario {
 	t.Helper()
-	c := &updateScenario{scenario: scenario{model: newPlainModel(1), t: t}}
+	c := &updateScenario{model: newPlainModel(1), t: t}
 	c.useInPlaceUpdates(options)
 	c.healthCheck, c.controlPlane.Spec.Replicas = true, new(shape.replicas)
 	c.await("the cluster to start", c.isSettled)

@@ -50,7 +50,7 @@ func (f *fixture) annotate(t *testing.T, key, value string) {
 
 func (f *fixture) recordsSecret(t *testing.T) *corev1.Secret {
 	t.Helper()
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: clustersecret.RecordsSecretName(f.cluster.Name)}}
+	secret := &corev1.Secret{Namespace: f.cluster.Namespace, Name: clustersecret.RecordsSecretName(f.cluster.Name)}
 	env.Refresh(t, secret)
 	return secret
 }
@@ -160,7 +160,7 @@ func TestReconcile_DoesNotActUntilTheRecordIsInTheSecret(t *testing.T) {
 		_, err := f.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.controlPlane)})
 		require.ErrorIs(t, err, quota)
 	}
-	config := &bootstrapv1.KThreesConfig{ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: f.listMachines(t)[0].Name}}
+	config := &bootstrapv1.KThreesConfig{Namespace: f.cluster.Namespace, Name: f.listMachines(t)[0].Name}
 	env.Refresh(t, config)
 	assert.NotContains(t, config.Annotations, bootstrapv1.BootstrapRoleAnnotation)
 

@@ -52,7 +52,7 @@ func planRemediation(s *scope, p *plan) (exclusive bool) {
 		record, wait := s.NextRemediation(machine, s.isOutdated(machine), s.now)
 		refused := mayRemediate(s, machine, record, wait)
 		if refused == nil {
-			switch blocked := p.admit(s, disruption{machineChange: machineChange{delete: machine, remediate: &record}}); {
+			switch blocked := p.admit(s, disruption{delete: machine, remediate: &record}); {
 			case blocked == nil:
 				p.refused = nil
 				// A remediation requests a new snapshot if it deletes the last one, but does not wait for it.

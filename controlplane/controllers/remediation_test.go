@@ -283,7 +283,7 @@ func TestRemediation_IsReported(t *testing.T) {
 	reportRemediated(&p, machine)
 	assert.Equal(t, controlplanev1.RemediationDeferredReason, conditions.GetReason(machine, clusterv1.MachineOwnerRemediatedCondition))
 
-	p = plan{machineChange: machineChange{delete: machine, remediate: &machines.Remediation{Machine: machine.Name}}}
+	p = plan{delete: machine, remediate: &machines.Remediation{Machine: machine.Name}}
 	assert.Equal(t, "* Machine m1 is being deleted and will be replaced", remediatingCondition(s, &p).Message)
 	deleting := machine.DeepCopy()
 	deleting.DeletionTimestamp = new(metav1.Now())

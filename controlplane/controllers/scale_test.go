@@ -64,9 +64,9 @@ func TestDecide_ScalesUpOnlyWhenPreflightChecksPass(t *testing.T) {
 			s.workload.Nodes["gone"].Name = "gone"
 		}, waits: "No Machine matches Node gone"},
 		{name: "a Node that a removed server left behind", servers: 1, create: true, change: func(s *scope) {
-			s.workload.Nodes["gone"] = &corev1.Node{ObjectMeta: metav1.ObjectMeta{
+			s.workload.Nodes["gone"] = &corev1.Node{
 				Name: "gone", Annotations: map[string]string{k3s.EtcdRemovedNodeNameAnnotation: "gone-12345678"},
-			}}
+			}
 		}},
 		{
 			name:    "voter unhealthy",

@@ -35,7 +35,7 @@ var testTime = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 func testScope(servers int) *scope {
 	group := machines.Group{
 		Cluster: &clusterv1.Cluster{
-			ObjectMeta: metav1.ObjectMeta{Name: "c1", Namespace: "ns"},
+			Name: "c1", Namespace: "ns",
 			Spec: clusterv1.ClusterSpec{
 				ControlPlaneEndpoint: clusterv1.APIEndpoint{Host: "10.0.0.1", Port: 6443},
 				ControlPlaneRef: clusterv1.ContractVersionedObjectReference{
@@ -47,7 +47,7 @@ func testScope(servers int) *scope {
 			},
 		},
 		ControlPlane: &controlplanev1.KThreesControlPlane{
-			ObjectMeta: metav1.ObjectMeta{Name: "cp", Namespace: "ns", UID: types.UID("cp-uid")},
+			Name: "cp", Namespace: "ns", UID: types.UID("cp-uid"),
 			Spec: controlplanev1.KThreesControlPlaneSpec{
 				Replicas: new(int32(servers)), //nolint:gosec // a handful
 				Version:  testVersion,
@@ -82,12 +82,10 @@ func testScope(servers int) *scope {
 // addServer adds a healthy server: Machine, KThreesConfig, Node and etcd member.
 func addServer(s *scope, name string) *clusterv1.Machine {
 	machine := &clusterv1.Machine{
-		ObjectMeta: metav1.ObjectMeta{
-			Name: name, Namespace: "ns",
-			CreationTimestamp: metav1.NewTime(testTime.Add(time.Duration(len(s.Machines)) * time.Minute)),
-			Labels:            map[string]string{clusterv1.ClusterNameLabel: "c1", clusterv1.MachineControlPlaneLabel: ""},
-			Annotations:       map[string]string{controlplanev1.PreTerminateHookAnnotation: ""},
-		},
+		Name: name, Namespace: "ns",
+		CreationTimestamp: metav1.NewTime(testTime.Add(time.Duration(len(s.Machines)) * time.Minute)),
+		Labels:            map[string]string{clusterv1.ClusterNameLabel: "c1", clusterv1.MachineControlPlaneLabel: ""},
+		Annotations:       map[string]string{controlplanev1.PreTerminateHookAnnotation: ""},
 		Spec: clusterv1.MachineSpec{
 			ClusterName: "c1", Version: testVersion, ProviderID: "sandbox:///" + name,
 			Bootstrap: clusterv1.Bootstrap{DataSecretName: new(name)},
@@ -98,14 +96,12 @@ func addServer(s *scope, name string) *clusterv1.Machine {
 		},
 	}
 	s.Machines.Insert(machine)
-	s.Configs[name] = &bootstrapv1.KThreesConfig{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: "ns"}}
+	s.Configs[name] = &bootstrapv1.KThreesConfig{Name: name, Namespace: "ns"}
 	s.workload.Nodes[name] = &corev1.Node{
-		ObjectMeta: metav1.ObjectMeta{
-			Name:        name,
-			Labels:      map[string]string{k3s.ControlPlaneLabel: "true"},
-			Annotations: map[string]string{k3s.EtcdNodeNameAnnotation: memberOf(name)},
-		},
-		Spec: corev1.NodeSpec{ProviderID: "sandbox:///" + name},
+		Name:        name,
+		Labels:      map[string]string{k3s.ControlPlaneLabel: "true"},
+		Annotations: map[string]string{k3s.EtcdNodeNameAnnotation: memberOf(name)},
+		Spec:        corev1.NodeSpec{ProviderID: "sandbox:///" + name},
 		Status: corev1.NodeStatus{Conditions: []corev1.NodeCondition{
 			{Type: corev1.NodeReady, Status: corev1.ConditionTrue},
 			{Type: k3s.EtcdIsVoterCondition, Status: corev1.ConditionTrue, LastHeartbeatTime: metav1.NewTime(testTime)},

@@ -163,16 +163,12 @@ func TestReconcile_CreatesNoMachineIfAPolicyMutatesTheConfig(t *testing.T) {
 func addMutatingPolicy(t *testing.T, namespace string) {
 	t.Helper()
 	policy := &admissionv1.MutatingAdmissionPolicy{
-		ObjectMeta: metav1.ObjectMeta{Name: namespace},
+		Name: namespace,
 		Spec: admissionv1.MutatingAdmissionPolicySpec{
 			ReinvocationPolicy: admissionv1.NeverReinvocationPolicy,
 			MatchConstraints: &admissionv1.MatchResources{ResourceRules: []admissionv1.NamedRuleWithOperations{{
-				RuleWithOperations: admissionv1.RuleWithOperations{
-					Operations: []admissionv1.OperationType{admissionv1.Create},
-					Rule: admissionv1.Rule{
-						APIGroups: []string{bootstrapv1.GroupVersion.Group}, APIVersions: []string{"*"}, Resources: []string{"kthreesconfigs"},
-					},
-				},
+				Operations: []admissionv1.OperationType{admissionv1.Create},
+				APIGroups:  []string{bootstrapv1.GroupVersion.Group}, APIVersions: []string{"*"}, Resources: []string{"kthreesconfigs"},
 			}}},
 			Mutations: []admissionv1.Mutation{{PatchType: admissionv1.PatchTypeApplyConfiguration, ApplyConfiguration: &admissionv1.ApplyConfiguration{
 				Expression: `Object{spec: Object.spec{proxy: Object.spec.proxy{httpProxy: "http://proxy.example"}}}`,
@@ -181,7 +177,7 @@ func addMutatingPolicy(t *testing.T, namespace string) {
 	}
 	createInServedVersion(t, "MutatingAdmissionPolicy", policy)
 	createInServedVersion(t, "MutatingAdmissionPolicyBinding", &admissionv1.MutatingAdmissionPolicyBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: namespace},
+		Name: namespace,
 		Spec: admissionv1.MutatingAdmissionPolicyBindingSpec{
 			PolicyName: policy.Name,
 			MatchResources: &admissionv1.MatchResources{
@@ -189,7 +185,7 @@ func addMutatingPolicy(t *testing.T, namespace string) {
 			},
 		},
 	})
-	config := &bootstrapv1.KThreesConfig{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "any"}}
+	config := &bootstrapv1.KThreesConfig{Namespace: namespace, Name: "any"}
 	require.Eventually(t, func() bool {
 		created := config.DeepCopy()
 		return env.Client.Create(context.Background(), created, client.DryRunAll) == nil && created.Spec.Proxy.HTTPProxy != ""
@@ -299,7 +295,7 @@ func TestReconcile_ChecksDropInFilesFromSecretsBeforeItCreatesAMachine(t *testin
 		cp.Spec.KThreesConfigSpec.Files = dropInFile("")
 		cp.Spec.KThreesConfigSpec.Files[0].ContentFrom.Secret = bootstrapv1.SecretFileSource{Name: "mine", Key: "k"}
 	})
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: "mine"}, StringData: map[string]string{"k": "a: [hunter2"}}
+	secret := &corev1.Secret{Namespace: f.cluster.Namespace, Name: "mine", StringData: map[string]string{"k": "a: [hunter2"}}
 	env.Create(t, secret)
 	f.run(t, 3)
 	assert.Empty(t, f.listMachines(t))

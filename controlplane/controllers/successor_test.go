@@ -60,8 +60,8 @@ func onHosts(s *scope) *scope {
 
 func addHost(s *scope, name string, state infrav1.HostState) {
 	s.hosts.Hosts = append(s.hosts.Hosts, infrav1.KThreesSSHHost{
-		ObjectMeta: metav1.ObjectMeta{Name: name, Annotations: map[string]string{}},
-		Spec:       infrav1.KThreesSSHHostSpec{Pool: "pool"}, Status: infrav1.KThreesSSHHostStatus{State: state},
+		Name: name, Annotations: map[string]string{},
+		Spec: infrav1.KThreesSSHHostSpec{Pool: "pool"}, Status: infrav1.KThreesSSHHostStatus{State: state},
 	})
 }
 
@@ -127,7 +127,7 @@ func TestDecide_ReplacesNoServerWhileASecretOfItsSuccessorIsMissing(t *testing.T
 			assert.Contains(t, rollingOutCondition(s, &p).Message+remediatingCondition(s, &p).Message, "Secret site")
 			assert.Positive(t, p.requeueAfter)
 
-			secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "site"}, Data: map[string][]byte{"conf": []byte("a")}}
+			secret := &corev1.Secret{Namespace: "ns", Name: "site", Data: map[string][]byte{"conf": []byte("a")}}
 			require.NoError(t, api.Create(t.Context(), secret))
 			r.readRendering(t.Context(), s)
 			assert.NotZero(t, decide(s).machineChange)

@@ -79,10 +79,10 @@ func TestAwaitsRotationSnapshot_OnlyBetweenTheRequestAndTheListing(t *testing.T)
 }
 
 func TestAdmit_KeepsTheServersFixedDuringATokenRotation(t *testing.T) {
-	deletion := func(s *scope) disruption { return disruption{machineChange: machineChange{delete: s.Machines["m0"]}} }
+	deletion := func(s *scope) disruption { return disruption{delete: s.Machines["m0"]} }
 	creation := func(snapshot string) func(*scope) disruption {
 		return func(*scope) disruption {
-			return disruption{machineChange: machineChange{create: &machines.Creation{Snapshot: snapshot}}}
+			return disruption{create: &machines.Creation{Snapshot: snapshot}}
 		}
 	}
 	memberRemoval := func(restarting string) func(*scope) disruption {

@@ -101,7 +101,7 @@ func clusterToControlPlane(_ context.Context, o client.Object) []ctrl.Request {
 	if !controlplanev1.IsKThreesControlPlane(cluster.Spec.ControlPlaneRef) {
 		return nil
 	}
-	return []ctrl.Request{{NamespacedName: client.ObjectKey{Namespace: cluster.Namespace, Name: cluster.Spec.ControlPlaneRef.Name}}}
+	return []ctrl.Request{{Namespace: cluster.Namespace, Name: cluster.Spec.ControlPlaneRef.Name}}
 }
 
 // labelledToControlPlane maps an object with the cluster name label to that Cluster's control plane. If a KThreesControlPlane
@@ -114,7 +114,7 @@ func (r *Reconciler) labelledToControlPlane(ctx context.Context, o client.Object
 	}
 	requests := r.keyToControlPlane(ctx, client.ObjectKey{Namespace: o.GetNamespace(), Name: name})
 	if owner := metav1.GetControllerOf(o); owner != nil && owner.Kind == controlplanev1.KThreesControlPlaneKind {
-		requests = append(requests, ctrl.Request{NamespacedName: client.ObjectKey{Namespace: o.GetNamespace(), Name: owner.Name}})
+		requests = append(requests, ctrl.Request{Namespace: o.GetNamespace(), Name: owner.Name})
 	}
 	return requests
 }

@@ -7,7 +7,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/fields"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -51,9 +50,7 @@ func TestManager_FinishesDeletionAfterTheLastMachinePool(t *testing.T) {
 	const soon = 30 * time.Second
 	ctx, f := context.Background(), newFixture(t)
 	pool := &clusterv1.MachinePool{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: f.cluster.Namespace, Name: "workers", Labels: map[string]string{clusterv1.ClusterNameLabel: f.cluster.Name},
-		},
+		Namespace: f.cluster.Namespace, Name: "workers", Labels: map[string]string{clusterv1.ClusterNameLabel: f.cluster.Name},
 		Spec: clusterv1.MachinePoolSpec{
 			ClusterName: f.cluster.Name,
 			Template:    clusterv1.MachineTemplateSpec{Spec: envtest.Machine(f.cluster, "workers").Spec},
@@ -76,8 +73,8 @@ func TestManager_FinishesDeletionAfterTheLastMachinePool(t *testing.T) {
 func TestDeletionsAndSpecChanges_IgnoresTheStatus(t *testing.T) {
 	update := func(generation int64) event.UpdateEvent {
 		return event.UpdateEvent{
-			ObjectOld: &bootstrapv1.KThreesConfig{ObjectMeta: metav1.ObjectMeta{Generation: 1}},
-			ObjectNew: &bootstrapv1.KThreesConfig{ObjectMeta: metav1.ObjectMeta{Generation: generation}},
+			ObjectOld: &bootstrapv1.KThreesConfig{Generation: 1},
+			ObjectNew: &bootstrapv1.KThreesConfig{Generation: generation},
 		}
 	}
 	require.True(t, deletionsAndSpecChanges.Update(update(2)))

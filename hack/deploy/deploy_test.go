@@ -10,7 +10,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterctlv1 "sigs.k8s.io/cluster-api/cmd/clusterctl/api/v1alpha3"
 )
 
@@ -41,7 +40,7 @@ func TestClusterctlSteps_InstallsWhatIsMissingAndKeepsARelease(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			cluster := &target{}
 			for label, installed := range tt.installed {
-				cluster.providers = append(cluster.providers, clusterctlv1.Provider{ObjectMeta: metav1.ObjectMeta{Name: label}, Version: installed})
+				cluster.providers = append(cluster.providers, clusterctlv1.Provider{Name: label, Version: installed})
 			}
 			tt.options.clusterAPI = "v1.14.2"
 			steps, err := cluster.clusterctlSteps(tt.options)

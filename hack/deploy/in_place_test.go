@@ -11,7 +11,6 @@ import (
 	"github.com/stretchr/testify/require"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	runtimev1 "sigs.k8s.io/cluster-api/api/runtime/v1beta2"
@@ -37,7 +36,7 @@ func TestRegisterHooks_CreatesTheDocumentedExtensionOnlyWithBothGates(t *testing
 	scheme := runtime.NewScheme()
 	require.NoError(t, errors.Join(appsv1.AddToScheme(scheme), runtimev1.AddToScheme(scheme)))
 	provider := func(name, gate string) *appsv1.Deployment {
-		d := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: name, Name: name, Labels: map[string]string{clusterv1.ProviderNameLabel: name}}}
+		d := &appsv1.Deployment{Namespace: name, Name: name, Labels: map[string]string{clusterv1.ProviderNameLabel: name}}
 		d.Spec.Template.Spec.Containers = []corev1.Container{{Args: []string{"--feature-gates=InPlaceUpdates=" + gate}}}
 		return d
 	}

@@ -23,10 +23,10 @@ const testID = "k3s-ssh://0123456789abcdef0123456789abcdef"
 // claimedScope returns a machine whose Machine waits for its deletion.
 func claimedScope() *machineScope {
 	s := &machineScope{
-		machine: &infrav1.KThreesSSHMachine{ObjectMeta: metav1.ObjectMeta{Name: "m"}, Spec: infrav1.KThreesSSHMachineSpec{Host: "a", ProviderID: testID}},
-		host:    &infrav1.KThreesSSHHost{ObjectMeta: metav1.ObjectMeta{Name: "a"}},
+		machine: &infrav1.KThreesSSHMachine{Name: "m", Spec: infrav1.KThreesSSHMachineSpec{Host: "a", ProviderID: testID}},
+		host:    &infrav1.KThreesSSHHost{Name: "a"},
 		cluster: &clusterv1.Cluster{},
-		owner:   &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{DeletionTimestamp: new(metav1.Now())}},
+		owner:   &clusterv1.Machine{DeletionTimestamp: new(metav1.Now())},
 	}
 	claim.Claim{ID: testID, Machine: "m", Phase: claim.Claimed}.SetOn(s.host)
 	conditions.Set(s.owner, deleting(clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason))
@@ -176,7 +176,7 @@ func TestProvider_ErasesNothingInADeletedNamespace(t *testing.T) {
 	d := f.addDisk(t, "a")
 	host, machine := f.provision("a")
 	f.awaitSecretHeld(true)
-	f.delete(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: host.Namespace}})
+	f.delete(&corev1.Namespace{Name: host.Namespace})
 	f.deleteMachine(machine)
 	f.awaitGone(machine)
 	for _, object := range []client.Object{f.secret(), host} {

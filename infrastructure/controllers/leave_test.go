@@ -7,7 +7,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	clusterctlv1 "sigs.k8s.io/cluster-api/cmd/clusterctl/api/v1alpha3"
 
@@ -164,7 +163,7 @@ func TestProvider_KeepsTheKeyOfAHostThatIsStillNeeded(t *testing.T) {
 		},
 		"a deleted namespace": func(f upFixture) *infrav1.KThreesSSHHost {
 			host := f.addSpare("a")
-			f.delete(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: host.Namespace}})
+			f.delete(&corev1.Namespace{Name: host.Namespace})
 			return host
 		},
 		"an object with the same address": func(f upFixture) *infrav1.KThreesSSHHost {

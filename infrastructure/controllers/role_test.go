@@ -20,9 +20,9 @@ func (f *fixture) grantRole() string {
 	role.ObjectMeta = metav1.ObjectMeta{GenerateName: "infrastructure-provider-"}
 	env.Create(f.t, role)
 	env.Create(f.t, &rbacv1.ClusterRoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: role.Name},
-		RoleRef:    rbacv1.RoleRef{Kind: "ClusterRole", Name: role.Name},
-		Subjects:   []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: role.Name}},
+		Name:     role.Name,
+		RoleRef:  rbacv1.RoleRef{Kind: "ClusterRole", Name: role.Name},
+		Subjects: []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: role.Name}},
 	})
 	require.Eventually(f.t, func() bool {
 		review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{

@@ -76,7 +76,7 @@ func (n secretNames) source(h handler.EventHandler) source.Source {
 }
 
 func newSecretName() *metav1.PartialObjectMetadata {
-	return &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"}}
+	return &metav1.PartialObjectMetadata{APIVersion: "v1", Kind: "Secret"}
 }
 
 // keepName drops all other metadata, because kubectl apply copies the private key into an annotation.
@@ -115,7 +115,7 @@ func (p *Provider) hostsOfSecret(ctx context.Context, secret client.Object) (req
 }
 
 func secretOfHost(_ context.Context, host client.Object) []ctrl.Request {
-	return []ctrl.Request{{NamespacedName: client.ObjectKey{Namespace: host.GetNamespace(), Name: secretNameOf(host)[0]}}}
+	return []ctrl.Request{{Namespace: host.GetNamespace(), Name: secretNameOf(host)[0]}}
 }
 
 // reconcileSecret keeps a Secret while one of its hosts needs it. A teardown deletes the Secret together with the Cluster, before the

@@ -82,7 +82,7 @@ func (f reconcileFunc) Reconcile(ctx context.Context, request ctrl.Request) (ctr
 
 func hostOfMachine(_ context.Context, object client.Object) []ctrl.Request {
 	if host := object.(*infrav1.KThreesSSHMachine).Spec.Host; host != "" {
-		return []ctrl.Request{{NamespacedName: client.ObjectKey{Namespace: object.GetNamespace(), Name: host}}}
+		return []ctrl.Request{{Namespace: object.GetNamespace(), Name: host}}
 	}
 	return nil
 }

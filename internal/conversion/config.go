@@ -88,7 +88,7 @@ func serverConfigFromV1Beta2(old *bootstrapv1beta2.ServerConfig) bootstrapv1.Ser
 func specToV1Beta2(spec *bootstrapv1.KThreesConfigSpec) bootstrapv1beta2.KThreesConfigSpec {
 	server, agent := &spec.ServerConfig, &spec.AgentConfig
 	old := bootstrapv1beta2.KThreesConfigSpec{
-		MachineSpec: bootstrapv1beta1.MachineSpec{PreK3sCommands: spec.PreK3sCommands, PostK3sCommands: spec.PostK3sCommands},
+		PreK3sCommands: spec.PreK3sCommands, PostK3sCommands: spec.PostK3sCommands,
 		ServerConfig: bootstrapv1beta2.ServerConfig{
 			ServerConfig: bootstrapv1beta1.ServerConfig{
 				KubeAPIServerArg:          server.KubeAPIServerArg,

@@ -70,14 +70,12 @@ func controlPlaneFromV1Beta2(old *controlplanev1beta2.KThreesControlPlane, contr
 func controlPlaneToV1Beta2(controlPlane *controlplanev1.KThreesControlPlane, old *controlplanev1beta2.KThreesControlPlane) {
 	spec := &controlPlane.Spec
 	old.Spec = controlplanev1beta2.KThreesControlPlaneSpec{
-		Replicas: spec.Replicas,
-		Version:  spec.Version,
-		ServersSpec: controlplanev1beta2.ServersSpec{
-			KThreesConfigSpec:   specToV1Beta2(&spec.KThreesConfigSpec),
-			RolloutAfter:        timeTo(spec.Rollout.After),
-			MachineTemplate:     machineTemplateTo(spec.MachineTemplate.ObjectMeta, &spec.MachineTemplate.Spec.MachineSettings),
-			RemediationStrategy: remediationTo(spec.Remediation),
-		},
+		Replicas:            spec.Replicas,
+		Version:             spec.Version,
+		KThreesConfigSpec:   specToV1Beta2(&spec.KThreesConfigSpec),
+		RolloutAfter:        timeTo(spec.Rollout.After),
+		MachineTemplate:     machineTemplateTo(spec.MachineTemplate.ObjectMeta, &spec.MachineTemplate.Spec.MachineSettings),
+		RemediationStrategy: remediationTo(spec.Remediation),
 	}
 	old.Spec.MachineTemplate.InfrastructureRef = referenceTo(spec.MachineTemplate.Spec.InfrastructureRef)
 	old.Status = controlPlaneStatusTo(&controlPlane.Status)

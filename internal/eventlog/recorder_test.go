@@ -7,7 +7,6 @@ import (
 	"github.com/go-logr/logr/funcr"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/events"
 
 	"github.com/capk3s/capk3s/internal/eventlog"
@@ -27,7 +26,7 @@ func TestRecorder_LogsEachEvent(t *testing.T) {
 	log := funcr.New(func(_, args string) { lines = append(lines, args) }, funcr.Options{})
 	recorded := events.NewFakeRecorder(2)
 	recorder := eventlog.Recorder(recorded, log)
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "s"}}
+	secret := &corev1.Secret{Namespace: "ns", Name: "s"}
 	recorder.Eventf(secret, nil, corev1.EventTypeNormal, "Created", "Create", "created %d", 1)
 	recorder.Eventf(secret, nil, corev1.EventTypeWarning, "Lost", "Wait", "lost")
 	require.Len(t, recorded.Events, 2)

@@ -38,10 +38,8 @@ func BuildArchive(architecture string) string { return "image-" + architecture +
 func NewExtension(providerNamespace, clusterNamespace string) *runtimev1.ExtensionConfig {
 	const service = "capi-k3s-control-plane-webhook-service"
 	return &runtimev1.ExtensionConfig{
-		ObjectMeta: metav1.ObjectMeta{
-			Name:        "k3s-in-place-updates",
-			Annotations: map[string]string{runtimev1.InjectCAFromSecretAnnotation: providerNamespace + "/" + service + "-cert"},
-		},
+		Name:        "k3s-in-place-updates",
+		Annotations: map[string]string{runtimev1.InjectCAFromSecretAnnotation: providerNamespace + "/" + service + "-cert"},
 		Spec: runtimev1.ExtensionConfigSpec{
 			ClientConfig: runtimev1.ClientConfig{Service: runtimev1.ServiceReference{Namespace: providerNamespace, Name: service, Port: new(int32(443))}},
 			NamespaceSelector: &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{

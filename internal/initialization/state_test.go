@@ -15,7 +15,7 @@ import (
 
 func facts(change ...func(*initialization.Facts)) initialization.Facts {
 	f := initialization.Facts{
-		Cluster:      &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Name: "c"}},
+		Cluster:      &clusterv1.Cluster{Name: "c"},
 		ControlPlane: &controlplanev1.KThreesControlPlane{},
 		Machines:     collections.New(),
 	}
@@ -54,7 +54,7 @@ func worker(name string) func(*initialization.Facts) {
 }
 
 func machine(name string, isNew bool, labels map[string]string) func(*initialization.Facts) {
-	m := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: labels}}
+	m := &clusterv1.Machine{Name: name, Labels: labels}
 	if !isNew {
 		m.Spec.Bootstrap.DataSecretName = new(name)
 	}

@@ -129,7 +129,7 @@ func List(ctx context.Context, reader client.Reader) (volumes []Volume, _ error)
 	err := isolation.EachItem(ctx, reader, corev1.SchemeGroupVersion.WithKind("PersistentVolume"), volumesPerPage, func(item *volumeFields) error {
 		spec := corev1.PersistentVolumeSpec{
 			ClaimRef: item.Spec.ClaimRef, NodeAffinity: item.Spec.NodeAffinity, PersistentVolumeReclaimPolicy: item.Spec.ReclaimPolicy,
-			PersistentVolumeSource: corev1.PersistentVolumeSource{Local: item.Spec.Local, HostPath: item.Spec.HostPath},
+			Local: item.Spec.Local, HostPath: item.Spec.HostPath,
 		}
 		if volume, isLocal := Of(&corev1.PersistentVolume{ObjectMeta: item.Metadata, Spec: spec, Status: item.Status}); isLocal {
 			volumes = append(volumes, volume)

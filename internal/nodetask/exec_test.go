@@ -13,7 +13,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/remotecommand"
 	"k8s.io/client-go/rest"
 )
@@ -23,7 +22,7 @@ func execAt(ctx context.Context, t *testing.T, handler http.HandlerFunc) error {
 	t.Helper()
 	server := httptest.NewServer(handler)
 	t.Cleanup(server.Close)
-	pod := newPod(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: host.Node}}, host.Image)
+	pod := newPod(&corev1.Node{Name: host.Node}, host.Image)
 	return podShell(&rest.Config{Host: server.URL, BearerToken: "token"}, pod)(ctx, []string{"true"}, strings.NewReader(""), io.Discard, io.Discard)
 }
 

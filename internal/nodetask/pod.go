@@ -49,16 +49,14 @@ func podName(node string) string {
 func newPod(node *corev1.Node, image string) *corev1.Pod {
 	seconds := int64(podLifetime.Seconds())
 	return &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: metav1.NamespaceSystem,
-			Name:      podName(node.Name),
-			Labels: map[string]string{
-				podLabel:                "true",
-				clusterv1.PodDrainLabel: strings.ToLower(string(clusterv1.MachineDrainRuleDrainBehaviorSkip)),
-			},
-			Annotations:     map[string]string{imageAnnotation: image},
-			OwnerReferences: []metav1.OwnerReference{{APIVersion: "v1", Kind: "Node", Name: node.Name, UID: node.UID}},
+		Namespace: metav1.NamespaceSystem,
+		Name:      podName(node.Name),
+		Labels: map[string]string{
+			podLabel:                "true",
+			clusterv1.PodDrainLabel: strings.ToLower(string(clusterv1.MachineDrainRuleDrainBehaviorSkip)),
 		},
+		Annotations:     map[string]string{imageAnnotation: image},
+		OwnerReferences: []metav1.OwnerReference{{APIVersion: "v1", Kind: "Node", Name: node.Name, UID: node.UID}},
 		Spec: corev1.PodSpec{
 			NodeName: node.Name,
 			// nsenter needs the host's process 1. With the host's network, the Pod starts without a CNI plugin.

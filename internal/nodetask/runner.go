@@ -143,7 +143,7 @@ func (r *podRunner) send(ctx context.Context, host Host, request request) (respo
 }
 
 func pending(format string, args ...any) response {
-	return response{Status: Status{State: Pending, Message: fmt.Sprintf(format, args...)}}
+	return response{State: Pending, Message: fmt.Sprintf(format, args...)}
 }
 
 // readPod returns the host's Pod, or nil if there is none. It returns an error for a Pod that only has the same name, which any Node
@@ -204,7 +204,7 @@ func (r *podRunner) createPod(ctx context.Context, host Host) (*corev1.Pod, erro
 // ensureServiceAccount creates the default ServiceAccount unless kube-controller-manager has done so. The API server rejects a Pod
 // whose ServiceAccount is missing, even if the Pod mounts no token.
 func (r *podRunner) ensureServiceAccount(ctx context.Context) error {
-	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: serviceAccount}}
+	account := &corev1.ServiceAccount{Namespace: metav1.NamespaceSystem, Name: serviceAccount}
 	err := r.client.Get(ctx, client.ObjectKeyFromObject(account), account)
 	if apierrors.IsNotFound(err) {
 		return client.IgnoreAlreadyExists(r.client.Create(ctx, account))

@@ -82,7 +82,7 @@ func newCluster(t *testing.T) *cluster {
 		_, _ = io.WriteString(stdout, response)
 		return err
 	}
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: host.Node, UID: "node-uid"}}
+	node := &corev1.Node{Name: host.Node, UID: "node-uid"}
 	c.store = fake.NewClientBuilder().WithObjects(node).Build()
 	c.podRunner = &podRunner{
 		client: interceptor.NewClient(c.store, interceptor.Funcs{Create: create}),

@@ -193,10 +193,10 @@ func (s Shell) send(ctx context.Context, r request, enter ...string) (response, 
 		switch key, value, _ := hostreport.Cut(line); State(key) {
 		case Absent, Pending, Running, Succeeded:
 			earlier := hostreport.Parse(strings.Join(lines[:i], "\n"))
-			return response{Status: Status{State: State(key), Message: value}, payload: earlier["file"]}, nil
+			return response{State: State(key), Message: value, payload: earlier["file"]}, nil
 		case Failed:
 			reason, message, _ := strings.Cut(value, " ")
-			return response{Status: Status{State: Failed, Reason: reason, Message: message}}, nil
+			return response{State: Failed, Reason: reason, Message: message}, nil
 		case "Error":
 			return response{}, errors.New(value + stderr.firstLine())
 		}

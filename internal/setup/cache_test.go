@@ -70,9 +70,9 @@ func TestKeepAppliedFields_DropsUpdateEntries(t *testing.T) {
 		"only updated":        {had: []metav1.ManagedFieldsEntry{updated}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			kept, err := keepAppliedFields(&clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Name: "m0", ManagedFields: tc.had}})
+			kept, err := keepAppliedFields(&clusterv1.Machine{Name: "m0", ManagedFields: tc.had})
 			require.NoError(t, err)
-			assert.Equal(t, &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Name: "m0", ManagedFields: tc.want}}, kept)
+			assert.Equal(t, &clusterv1.Machine{Name: "m0", ManagedFields: tc.want}, kept)
 		})
 	}
 }

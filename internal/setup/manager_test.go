@@ -17,7 +17,6 @@ import (
 	"github.com/stretchr/testify/require"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/yaml"
 	toolscache "k8s.io/client-go/tools/cache"
 	logsv1 "k8s.io/component-base/logs/api/v1"
@@ -114,7 +113,7 @@ func TestManager_CapsTheLogLevelAtRuntime(t *testing.T) {
 
 // A user who can write the kubeconfig Secret could otherwise send the operator's own token to a server of their choice.
 func TestClusterCache_ReadsNoFilesForAKubeconfig(t *testing.T) {
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant", Name: "c-kubeconfig"}, Data: map[string][]byte{
+	secret := &corev1.Secret{Namespace: "tenant", Name: "c-kubeconfig", Data: map[string][]byte{
 		"value": []byte("{kind: Config, users: [{name: u, user: {tokenFile: /var/run/secrets/kubernetes.io/serviceaccount/token}}]}"),
 	}}
 	o := connectionOptions(fake.NewFakeClient(secret), &options{})

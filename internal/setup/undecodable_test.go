@@ -27,7 +27,7 @@ func TestManager_NamesAnUndecodableObjectAndCachesTheOthers(t *testing.T) {
 			first, second := envtest.ControlPlane(envtest.Cluster(namespace, "a")), envtest.ControlPlane(envtest.Cluster(namespace, "b"))
 			env.Create(t, first, second)
 			mistype := func(controlPlane client.Object) {
-				stored := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: controlPlane.GetName()}}
+				stored := &metav1.PartialObjectMetadata{Namespace: namespace, Name: controlPlane.GetName()}
 				stored.SetGroupVersionKind(controlplanev1.GroupVersion.WithKind(controlplanev1.KThreesControlPlaneKind))
 				env.Store(t, controlplanev1.GroupVersion.Group, "kthreescontrolplanes", stored, func(spec map[string]any) {
 					spec["rollout"] = map[string]any{"after": "2026-12-17T21:00:00z"}

@@ -17,7 +17,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	toolscache "k8s.io/client-go/tools/cache"
 	certutil "k8s.io/client-go/util/cert"
 	"k8s.io/klog/v2"
@@ -100,7 +99,7 @@ func TestWebhookServer_IsUnreadyWithoutACertificateThatItNeeds(t *testing.T) {
 			crds := fake.NewClientBuilder().WithScheme(scheme)
 			for _, plural := range []string{"kthreesconfigs", "kthreesconfigtemplates"} {
 				crds.WithObjects(&apiextensionsv1.CustomResourceDefinition{
-					ObjectMeta: metav1.ObjectMeta{Name: plural + ".bootstrap.cluster.x-k8s.io"},
+					Name: plural + ".bootstrap.cluster.x-k8s.io",
 					Spec: apiextensionsv1.CustomResourceDefinitionSpec{
 						Conversion: &apiextensionsv1.CustomResourceConversion{Strategy: apiextensionsv1.WebhookConverter},
 					},

@@ -6,7 +6,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/yaml"
 
@@ -64,7 +63,7 @@ func TestBucket_ReturnsTheEffectiveSettingsOfTheServers(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			controlPlane := &controlplanev1.KThreesControlPlane{}
 			require.NoError(t, yaml.UnmarshalStrict([]byte(tc.serverConfig), &controlPlane.Spec.KThreesConfigSpec.ServerConfig))
-			secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "s3"}, Data: map[string][]byte{}}
+			secret := &corev1.Secret{Name: "s3", Data: map[string][]byte{}}
 			for key, value := range tc.secret {
 				secret.Data[key] = []byte(value)
 			}

@@ -9,7 +9,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
@@ -78,7 +77,7 @@ func TestSearch_SelectsNoOlderSnapshotIfTheFolderIsNotRecorded(t *testing.T) {
 		&corev1.Secret{Namespace: "ns", Name: token.SecretName("c"), Data: map[string][]byte{"value": []byte("ours")}},
 		&corev1.Secret{Namespace: "ns", Name: "s3", Data: map[string][]byte{"etcd-s3-access-key": []byte("a"), "etcd-s3-secret-key": []byte("s")}},
 	).Build()
-	controlPlane := &controlplanev1.KThreesControlPlane{ObjectMeta: metav1.ObjectMeta{Namespace: "ns"}}
+	controlPlane := &controlplanev1.KThreesControlPlane{Namespace: "ns"}
 	controlPlane.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.S3 = bootstrapv1.SnapshotS3Spec{
 		Bucket: bucket.Bucket, Endpoint: bucket.Endpoint, Insecure: new(true), Proxy: bucket.Proxy, Secret: bootstrapv1.SecretReference{Name: "s3"},
 	}

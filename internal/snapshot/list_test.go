@@ -74,9 +74,9 @@ func TestAnnotation_RecordsTheNewestS3AndLocalSnapshots(t *testing.T) {
 	}
 	value, err := snapshot.Annotation(all)
 	require.NoError(t, err)
-	record, err := snapshot.RecordOf(&controlplanev1.KThreesControlPlane{ObjectMeta: metav1.ObjectMeta{
+	record, err := snapshot.RecordOf(&controlplanev1.KThreesControlPlane{
 		Annotations: map[string]string{controlplanev1.SnapshotsAnnotation: value},
-	}})
+	})
 	require.NoError(t, err)
 	assert.Equal(t, append(all[:9:9], all[51:60]...), record, "a bucket that isn't reached any more hides no snapshot in it")
 

@@ -7,12 +7,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/events"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
-	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/test/envtest"
 )
@@ -41,7 +39,7 @@ func newFixture(t *testing.T) *fixture {
 	env.Create(t, controlPlane)
 	f := &fixture{recorder: events.NewFakeRecorder(100)}
 	f.Input = Input{
-		Keeper: clustersecret.Keeper{Recorder: f.recorder, Cluster: cluster, ControlPlane: controlPlane, Now: time.Now()},
+		Recorder: f.recorder, Cluster: cluster, ControlPlane: controlPlane, Now: time.Now(),
 		Recover: func(context.Context) (map[Purpose]KeyPair, error) {
 			f.recovered++
 			return f.onServer, nil
@@ -93,7 +91,7 @@ func (f *fixture) put(t *testing.T, purpose Purpose, data map[string]string, cha
 }
 
 func (f *fixture) read(t *testing.T, name string) *corev1.Secret {
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: f.Cluster.Namespace, Name: name}}
+	secret := &corev1.Secret{Namespace: f.Cluster.Namespace, Name: name}
 	env.Refresh(t, secret)
 	return secret
 }

@@ -29,9 +29,10 @@ type kubeconfigFixture struct {
 
 func newKubeconfigFixture(t *testing.T) *kubeconfigFixture {
 	f, set := initializedFixture(t)
-	return &kubeconfigFixture{fixture: f, KubeconfigInput: KubeconfigInput{
-		Keeper: f.Keeper, Certificates: set, HasEndpointName: func(context.Context) (bool, error) { return true, nil },
-	}}
+	return &kubeconfigFixture{
+		fixture: f,
+		Keeper:  f.Keeper, Certificates: set, HasEndpointName: func(context.Context) (bool, error) { return true, nil },
+	}
 }
 
 func (f *kubeconfigFixture) reconcile() error {

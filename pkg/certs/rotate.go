@@ -124,7 +124,7 @@ func createdBefore(pair KeyPair, before time.Time) bool {
 // WhyNotRotatable returns why [Reconcile] would reject a request to rotate a cluster's CAs, or "" if it would not reject the
 // request. It is read-only. Pass the same fingerprints as in [Input.Fingerprints].
 func WhyNotRotatable(ctx context.Context, c client.Client, cluster *clusterv1.Cluster, fingerprints map[string]string, now time.Time) (string, error) {
-	r := reconciler{Input{Keeper: clustersecret.Keeper{Client: c, APIReader: c, Cluster: cluster, Now: now}, Fingerprints: fingerprints}}
+	r := reconciler{Input{Client: c, APIReader: c, Cluster: cluster, Now: now, Fingerprints: fingerprints}}
 	secrets, err := readSecrets(ctx, c, client.ObjectKeyFromObject(cluster), allPurposes)
 	if err != nil {
 		return "", err

@@ -28,7 +28,7 @@ func TestCheck_DistinguishesAPreviousControlPlaneFromAPreviousCluster(t *testing
 		"both owners are previous ones":             {owners: []metav1.OwnerReference{previous, previousCluster}, leftOver: true},
 		"only a previous Cluster":                   {owners: []metav1.OwnerReference{previousCluster}, leftOver: true},
 	} {
-		err := f.Check(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{controlplanev1.ManagedLabel: ""}, OwnerReferences: tc.owners}})
+		err := f.Check(&corev1.Secret{Labels: map[string]string{controlplanev1.ManagedLabel: ""}, OwnerReferences: tc.owners})
 		assert.Equal(t, tc.leftOver, err != nil, "%s: %v", name, err)
 	}
 }

@@ -150,9 +150,9 @@ func (k *Keeper) MayGenerate(ctx context.Context) error {
 // and created is false.
 func (k *Keeper) Create(ctx context.Context, name string, data map[string][]byte) (secret *corev1.Secret, created bool, err error) {
 	secret = &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: k.Cluster.Namespace, Name: name},
-		Type:       clusterv1.ClusterSecretType,
-		Data:       data,
+		Namespace: k.Cluster.Namespace, Name: name,
+		Type: clusterv1.ClusterSecretType,
+		Data: data,
 	}
 	k.setMetadata(secret, true)
 	err = k.Client.Create(ctx, secret)

@@ -53,7 +53,7 @@ func (f *fixture) secret(t *testing.T, change ...func(*corev1.Secret)) *corev1.S
 }
 
 func (f *fixture) read(t *testing.T) *corev1.Secret {
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: f.Cluster.Namespace, Name: "s"}}
+	secret := &corev1.Secret{Namespace: f.Cluster.Namespace, Name: "s"}
 	env.Refresh(t, secret)
 	return secret
 }
@@ -127,7 +127,7 @@ func TestEnsureMetadata_RejectsLeftoversOfADeletedCluster(t *testing.T) {
 	t.Parallel()
 	ownedBy := func(name string) func(*corev1.Secret) {
 		return func(secret *corev1.Secret) {
-			reference := clustersecret.Reference(&controlplanev1.KThreesControlPlane{ObjectMeta: metav1.ObjectMeta{Name: name, UID: "dead"}})
+			reference := clustersecret.Reference(&controlplanev1.KThreesControlPlane{Name: name, UID: "dead"})
 			secret.OwnerReferences = []metav1.OwnerReference{reference}
 		}
 	}

@@ -108,5 +108,5 @@ func Reference(controlPlane *controlplanev1.KThreesControlPlane) metav1.OwnerRef
 // RefersTo reports whether ref references the KThreesControlPlane with the given name. The API version and the UID are not
 // compared.
 func RefersTo(ref metav1.OwnerReference, controlPlane string) bool {
-	return ControlPlaneOwner(&controlplanev1.KThreesControlPlane{ObjectMeta: metav1.ObjectMeta{Name: controlPlane}}).Matches(ref)
+	return ControlPlaneOwner(&controlplanev1.KThreesControlPlane{Name: controlPlane}).Matches(ref)
 }

@@ -38,7 +38,7 @@ func newSecondKindFixture(t *testing.T) *secondKindFixture {
 	f := &secondKindFixture{fixture: newFixture(t), phase: initialization.NotStarted}
 	f.Cluster.Spec.ControlPlaneRef.Kind = secondKind
 	require.NoError(t, env.Client.Update(t.Context(), f.Cluster))
-	object := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: f.Cluster.Namespace, Name: f.ControlPlane.Name, UID: "hosted"}}
+	object := &metav1.PartialObjectMetadata{Namespace: f.Cluster.Namespace, Name: f.ControlPlane.Name, UID: "hosted"}
 	f.ControlPlane = nil
 	f.Owner = clustersecret.Owner{
 		Object: object, Kind: controlplanev1.GroupVersion.WithKind(secondKind),

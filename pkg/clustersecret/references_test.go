@@ -14,7 +14,7 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
-var ours = Reference(&controlplanev1.KThreesControlPlane{ObjectMeta: metav1.ObjectMeta{Name: "cp", UID: "live"}})
+var ours = Reference(&controlplanev1.KThreesControlPlane{Name: "cp", UID: "live"})
 
 func ref(apiVersion, kind, name, uid string, controller bool) metav1.OwnerReference {
 	r := metav1.OwnerReference{APIVersion: apiVersion, Kind: kind, Name: name, UID: types.UID(uid)}

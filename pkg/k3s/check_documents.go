@@ -87,7 +87,7 @@ func (c *checker) kubeletFiles() (files []documents.KubeletFile) {
 		}
 	}
 	if raw := c.spec.AgentConfig.KubeletConfiguration.Raw; len(raw) > 0 {
-		byName["50-kubelet-configuration.conf"] = documents.KubeletFile{Document: documents.Document{Source: kubeletField, Content: raw}, Typed: true}
+		byName["50-kubelet-configuration.conf"] = documents.KubeletFile{Source: kubeletField, Content: raw, Typed: true}
 	}
 	for _, name := range slices.Sorted(maps.Keys(byName)) {
 		files = append(files, byName[name])

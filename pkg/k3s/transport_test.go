@@ -15,7 +15,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 )
@@ -49,7 +48,7 @@ func TestSupervisor_UsesProxyURLOfKubeconfig(t *testing.T) {
 	s := serve(t, answer(t, http.StatusOK, `{"members":[]}`))
 	proxy, tunnels := connectProxy(t, s.endpoint)
 	reader := fake.NewClientBuilder().WithObjects(&corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "c-kubeconfig"},
+		Namespace: "ns", Name: "c-kubeconfig",
 		Data: map[string][]byte{"value": []byte(`{"current-context": "c", "contexts": [{"name": "c", "context": {"cluster": "c"}}],
 			"clusters": [{"name": "c", "cluster": {"proxy-url": "` + proxy + `"}}]}`)},
 	}).Build()

@@ -18,7 +18,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
@@ -167,7 +166,7 @@ func TestServer_ReachesTheEndpointThroughTheKubeconfigProxy(t *testing.T) {
 
 	for _, proxyURL := range []string{withUser.String(), socksProxy(t, targets)} {
 		reader := fake.NewClientBuilder().WithObjects(&corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "c-kubeconfig"},
+			Namespace: "ns", Name: "c-kubeconfig",
 			Data: map[string][]byte{"value": []byte(`{"current-context": "c", "contexts": [{"name": "c", "context": {"cluster": "c"}}],
 				"clusters": [{"name": "c", "cluster": {"proxy-url": "` + proxyURL + `"}}]}`)},
 		}).Build()

@@ -15,7 +15,6 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/pkg/certs"
-	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/pkg/token"
 )
@@ -23,19 +22,17 @@ import (
 // The control plane takes over a token Secret that a KThreesConfig controls. The bootstrap controller can then read the token.
 func Example() {
 	ctx := context.Background()
-	controlPlane := &controlplanev1.KThreesControlPlane{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "lab", UID: "1"}}
-	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "lab", UID: "2"}}
+	controlPlane := &controlplanev1.KThreesControlPlane{Namespace: "default", Name: "lab", UID: "1"}
+	cluster := &clusterv1.Cluster{Namespace: "default", Name: "lab", UID: "2"}
 	cluster.Spec.ControlPlaneRef = clusterv1.ContractVersionedObjectReference{
 		APIGroup: controlplanev1.GroupVersion.Group, Kind: "KThreesControlPlane", Name: controlPlane.Name,
 	}
-	config := &bootstrapv1.KThreesConfig{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "lab-first-server", UID: "3"}}
+	config := &bootstrapv1.KThreesConfig{Namespace: "default", Name: "lab-first-server", UID: "3"}
 	secret := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: "default", Name: token.SecretName(cluster.Name),
-			OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(config, bootstrapv1.GroupVersion.WithKind("KThreesConfig"))},
-		},
-		Type: clusterv1.ClusterSecretType,
-		Data: map[string][]byte{"value": []byte("example-token")},
+		Namespace: "default", Name: token.SecretName(cluster.Name),
+		OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(config, bootstrapv1.GroupVersion.WithKind("KThreesConfig"))},
+		Type:            clusterv1.ClusterSecretType,
+		Data:            map[string][]byte{"value": []byte("example-token")},
 	}
 	management := fake.NewClientBuilder().WithObjects(secret).Build()
 	ca := certs.KeyPair{Key: []byte("example key")} // A controller gets the server CA from certs.LookupPair.
@@ -46,10 +43,8 @@ func Example() {
 
 	// The KThreesControlPlane controller reconciles the Secret.
 	_, err = token.Reconcile(ctx, token.Input{
-		Keeper: clustersecret.Keeper{
-			Client: management, APIReader: management, Recorder: &events.FakeRecorder{},
-			Cluster: cluster, ControlPlane: controlPlane, Initialized: true, Now: time.Now(),
-		},
+		Client: management, APIReader: management, Recorder: &events.FakeRecorder{},
+		Cluster: cluster, ControlPlane: controlPlane, Initialized: true, Now: time.Now(),
 		ServerCA: ca,
 		Checks:   &token.Checks{},
 		// A controller passes k3s.Supervisor.AcceptsToken, and also sets Copies and Recover to restore a lost token.

@@ -16,7 +16,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/capk3s/capk3s/pkg/certs"
-	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/pkg/token"
 	"github.com/capk3s/capk3s/test/envtest"
@@ -57,7 +56,7 @@ func newFixture(t *testing.T) *fixture {
 	env.Create(t, controlPlane)
 	f := &fixture{recorder: events.NewFakeRecorder(100)}
 	f.Input = token.Input{
-		Keeper:   clustersecret.Keeper{Recorder: f.recorder, Cluster: cluster, ControlPlane: controlPlane, Now: time.Now()},
+		Recorder: f.recorder, Cluster: cluster, ControlPlane: controlPlane, Now: time.Now(),
 		ServerCA: serverCA,
 		CheckToken: func(_ context.Context, user, value string) (bool, error) {
 			f.asked = append(f.asked, user+":"+value)
@@ -97,7 +96,7 @@ func (f *fixture) create(t *testing.T, data map[string]string, change ...func(*c
 }
 
 func (f *fixture) read(t *testing.T) *corev1.Secret {
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: f.Cluster.Namespace, Name: "c-token"}}
+	secret := &corev1.Secret{Namespace: f.Cluster.Namespace, Name: "c-token"}
 	env.Refresh(t, secret)
 	return secret
 }

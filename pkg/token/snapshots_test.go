@@ -31,7 +31,7 @@ func TestKeepForSnapshots_KeepsEveryToken(t *testing.T) {
 		require.True(t, kept[k3s.TokenHash(value)].Server == value)
 	}
 
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: f.Cluster.Namespace, Name: token.SnapshotSecretName("c")}}
+	secret := &corev1.Secret{Namespace: f.Cluster.Namespace, Name: token.SnapshotSecretName("c")}
 	env.Refresh(t, secret)
 	assert.True(t, metav1.IsControlledBy(secret, f.ControlPlane))
 	require.NoError(t, token.KeepForSnapshots(ctx, f.Keeper, &token.Token{Server: newToken}))

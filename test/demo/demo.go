@@ -11,7 +11,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -87,7 +86,7 @@ func (d *demo) tourMachines(ctx context.Context) error {
 
 // apply creates the namespace, and applies a manifest of the checkout in it.
 func (d *demo) apply(ctx context.Context, path string) error {
-	if err := d.management.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}); err != nil {
+	if err := d.management.Client.Create(ctx, &corev1.Namespace{Name: name}); err != nil {
 		return fmt.Errorf("creating the namespace: %w", err)
 	}
 	_, err := d.management.Kubectl(ctx, "apply", "--namespace="+name, "-f", filepath.Join(checkout.Root(), path))
@@ -126,7 +125,7 @@ func (d *demo) scale(ctx context.Context, servers int32) error {
 // delete deletes the Cluster and waits until all of its objects and machines are deleted.
 func (d *demo) delete(ctx context.Context) error {
 	d.step("Deleting Cluster %s", name)
-	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: name, Name: name}}
+	cluster := &clusterv1.Cluster{Namespace: name, Name: name}
 	if err := d.management.Client.Delete(ctx, cluster); err != nil {
 		return fmt.Errorf("deleting the cluster: %w", err)
 	}

@@ -56,12 +56,12 @@ func (d *demo) tourHosted(ctx context.Context) error {
 // upgradeHosted upgrades the server, and checks that an object from before the upgrade still exists.
 func (d *demo) upgradeHosted(ctx context.Context) error {
 	d.step("Upgrading the control plane to %s", hostedUpgrade)
-	note := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "before-upgrade"}}
+	note := &corev1.ConfigMap{Namespace: metav1.NamespaceDefault, Name: "before-upgrade"}
 	if err := d.workload.Client.Create(ctx, note); err != nil {
 		return fmt.Errorf("creating a ConfigMap in the workload cluster: %w", err)
 	}
 	d.detail("Created ConfigMap %s in the workload cluster", note.Name)
-	controlPlane := &controlplanev1.KThreesHostedControlPlane{ObjectMeta: metav1.ObjectMeta{Namespace: name, Name: name}}
+	controlPlane := &controlplanev1.KThreesHostedControlPlane{Namespace: name, Name: name}
 	patch := client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"spec":{"version":%q}}`, hostedUpgrade))
 	if err := d.management.Client.Patch(ctx, controlPlane, patch); err != nil {
 		return fmt.Errorf("setting the version: %w", err)

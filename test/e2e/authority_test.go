@@ -12,7 +12,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/capk3s/capk3s/test/envtest/authority"
@@ -43,8 +42,8 @@ func (c *cluster) createUserCAs() userCAs {
 		name := c.name + "-" + suffix
 		cas.secrets[name] = data
 		c.create(context.Background(), &corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: name, Labels: map[string]string{clusterv1.ClusterNameLabel: c.name}},
-			Type:       clusterv1.ClusterSecretType, Data: data,
+			Namespace: c.namespace, Name: name, Labels: map[string]string{clusterv1.ClusterNameLabel: c.name},
+			Type: clusterv1.ClusterSecretType, Data: data,
 		})
 	}
 	return cas

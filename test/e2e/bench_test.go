@@ -109,7 +109,7 @@ func residentMegabytesOf(t testing.TB, pid int) float64 {
 func createForeignSecrets(b *testing.B) {
 	b.Helper()
 	ctx := context.Background()
-	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "foreign"}}
+	namespace := &corev1.Namespace{Name: "foreign"}
 	require.NoError(b, management.Client.Create(ctx, namespace))
 	b.Cleanup(func() { require.NoError(b, management.Client.Delete(ctx, namespace)) })
 
@@ -119,8 +119,8 @@ func createForeignSecrets(b *testing.B) {
 	for i := range foreign {
 		group.Go(func() error {
 			return management.Client.Create(ctx, &corev1.Secret{
-				ObjectMeta: metav1.ObjectMeta{Namespace: namespace.Name, Name: fmt.Sprintf("s-%05d", i)},
-				Data:       map[string][]byte{"value": value},
+				Namespace: namespace.Name, Name: fmt.Sprintf("s-%05d", i),
+				Data: map[string][]byte{"value": value},
 			})
 		})
 	}

@@ -84,7 +84,7 @@ func newClusterAt(t testing.TB, at *environment.Management, name, version string
 	programs.Require(t, "capk3s-manager")
 	ctx := context.Background()
 	c := &cluster{t: t, at: at, namespace: "e2e-" + name, name: name, version: version}
-	c.create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: c.namespace}})
+	c.create(ctx, &corev1.Namespace{Name: c.namespace})
 	for _, do := range before {
 		do(c)
 	}
@@ -169,7 +169,7 @@ func (c *cluster) allowsAnonymous() bool {
 
 // machineTemplate is that of machines whose image has a version of K3s, or none.
 func (c *cluster) machineTemplate(name, image string) *infrav1.SandboxMachineTemplate {
-	template := &infrav1.SandboxMachineTemplate{ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: name}}
+	template := &infrav1.SandboxMachineTemplate{Namespace: c.namespace, Name: name}
 	template.Spec.Template.Spec.PreinstalledVersion = image
 	return template
 }
@@ -350,7 +350,7 @@ func (c *cluster) remove() {
 	if c.workload != nil {
 		c.workload.Close()
 	}
-	object := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: c.name}}
+	object := &clusterv1.Cluster{Namespace: c.namespace, Name: c.name}
 	if err := c.at.Client.Delete(context.Background(), object); apierrors.IsNotFound(err) {
 		return
 	}

@@ -146,7 +146,7 @@ func newOlderCluster(t testing.TB, at *environment.Management, name string, befo
 		cluster: &cluster{t: t, at: at, namespace: "e2e-" + name, name: name, version: olderVersion},
 		token:   hex.EncodeToString([]byte(utilrand.String(16))), cas: map[secret.Purpose]*certs.KeyPair{},
 	}
-	o.create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: o.namespace}})
+	o.create(ctx, &corev1.Namespace{Name: o.namespace})
 	for _, do := range before {
 		do(o.cluster)
 	}
@@ -232,21 +232,17 @@ func (o *olderCluster) createSecrets(ctx context.Context) {
 	content, err := clientcmd.Write(*config)
 	require.NoError(o.t, err)
 	o.create(ctx, &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: o.namespace, Name: o.name + "-kubeconfig", OwnerReferences: []metav1.OwnerReference{o.owner},
-			Labels: map[string]string{clusterv1.ClusterNameLabel: o.name},
-		},
-		Data: map[string][]byte{"value": content},
+		Namespace: o.namespace, Name: o.name + "-kubeconfig", OwnerReferences: []metav1.OwnerReference{o.owner},
+		Labels: map[string]string{clusterv1.ClusterNameLabel: o.name},
+		Data:   map[string][]byte{"value": content},
 	})
 }
 
 func (o *olderCluster) createSecret(ctx context.Context, name string, owner metav1.OwnerReference, value []byte) {
 	o.create(ctx, &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: o.namespace, Name: name, OwnerReferences: []metav1.OwnerReference{owner},
-			Labels: map[string]string{clusterv1.ClusterNameLabel: o.name},
-		},
-		Type: clusterv1.ClusterSecretType, Data: map[string][]byte{"value": value},
+		Namespace: o.namespace, Name: name, OwnerReferences: []metav1.OwnerReference{owner},
+		Labels: map[string]string{clusterv1.ClusterNameLabel: o.name},
+		Type:   clusterv1.ClusterSecretType, Data: map[string][]byte{"value": value},
 	})
 }
 
@@ -275,11 +271,9 @@ func (o *olderCluster) createServer(ctx context.Context) {
 	o.create(ctx, config)
 	o.create(ctx, infrastructure)
 	machine := &clusterv1.Machine{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: o.namespace, Name: name(), Labels: labels, OwnerReferences: []metav1.OwnerReference{o.owner},
-			Annotations: map[string]string{
-				"controlplane.cluster.x-k8s.io/kthrees-server-configuration": `{"disableCloudController":true,"cloudProviderName":"external"}`,
-			},
+		Namespace: o.namespace, Name: name(), Labels: labels, OwnerReferences: []metav1.OwnerReference{o.owner},
+		Annotations: map[string]string{
+			"controlplane.cluster.x-k8s.io/kthrees-server-configuration": `{"disableCloudController":true,"cloudProviderName":"external"}`,
 		},
 		Spec: clusterv1.MachineSpec{
 			ClusterName: o.name, Version: o.version,

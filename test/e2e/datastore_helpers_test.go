@@ -7,7 +7,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
@@ -20,7 +19,7 @@ import (
 func (c *cluster) createWithDatabase(database postgres, servers, workers int32) {
 	c.t.Helper()
 	ctx := context.Background()
-	c.create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: c.namespace}})
+	c.create(ctx, &corev1.Namespace{Name: c.namespace})
 	datastore := c.createDatabaseSecret(database.Datastore)
 	for _, object := range c.objects(servers, workers) {
 		if cp, is := object.(*controlplanev1.KThreesControlPlane); is {
@@ -36,8 +35,8 @@ func (c *cluster) createDatabaseSecret(database environment.Datastore) bootstrap
 	c.t.Helper()
 	const name = "database"
 	c.create(context.Background(), &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: name, Labels: map[string]string{clusterv1.ClusterNameLabel: c.name}},
-		Data:       database.TLSFiles, StringData: map[string]string{"endpoint": database.Endpoint},
+		Namespace: c.namespace, Name: name, Labels: map[string]string{clusterv1.ClusterNameLabel: c.name},
+		Data: database.TLSFiles, StringData: map[string]string{"endpoint": database.Endpoint},
 	})
 	return bootstrapv1.DatastoreSpec{
 		EndpointFrom: bootstrapv1.FileSource{Secret: bootstrapv1.SecretFileSource{Name: name, Key: "endpoint"}},

@@ -50,7 +50,7 @@ func (s *dockerSuite) testClusterClass(t *testing.T, more ...func(*testing.T, *d
 		c.awaitWrites()
 		written, lost, workers := stop(), c.serverNames()[0], c.workers()
 		c.saveSnapshot()
-		late := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "after-the-snapshot"}}
+		late := &corev1.ConfigMap{Namespace: metav1.NamespaceDefault, Name: "after-the-snapshot"}
 		require.NoError(c.t, c.workload.Client.Create(c.t.Context(), late))
 		c.docker("rm", "--force", "--volumes", lost)
 

@@ -13,7 +13,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/capk3s/capk3s/test/environment"
@@ -39,7 +38,7 @@ func (s *dockerSuite) prepare(t *testing.T, name string) *dockerCluster {
 		t: t, at: s.user.At, namespace: "e2e-" + name, name: name, version: s.current,
 		controlPlaneName: name + "-control-plane", workersName: name + "-md-0",
 	}}
-	c.create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: c.namespace}})
+	c.create(t.Context(), &corev1.Namespace{Name: c.namespace})
 	c.removeAfter(t)
 	return c
 }

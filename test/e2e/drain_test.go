@@ -50,14 +50,14 @@ func (c *cluster) placePod(node string) *policyv1.PodDisruptionBudget {
 	c.t.Helper()
 	labels := map[string]string{"app": "unevictable"}
 	pod := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "unevictable", Labels: labels},
+		Namespace: metav1.NamespaceDefault, Name: "unevictable", Labels: labels,
 		Spec: corev1.PodSpec{
 			NodeName:   node,
 			Containers: []corev1.Container{{Name: "app", Image: "app"}},
 		},
 	}
 	budget := &policyv1.PodDisruptionBudget{
-		ObjectMeta: metav1.ObjectMeta{Namespace: pod.Namespace, Name: pod.Name},
+		Namespace: pod.Namespace, Name: pod.Name,
 		Spec: policyv1.PodDisruptionBudgetSpec{
 			MinAvailable: new(intstr.FromInt32(1)), Selector: &metav1.LabelSelector{MatchLabels: labels},
 		},

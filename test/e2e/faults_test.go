@@ -144,7 +144,7 @@ func (s *dockerSuite) newFaultCluster(t *testing.T) *faultCluster {
 	go func() { _ = proxy.Serve(listener) }()
 
 	c.create(t.Context(), &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: "link"}, StringData: map[string]string{"url": "http://" + listener.Addr().String()},
+		Namespace: c.namespace, Name: "link", StringData: map[string]string{"url": "http://" + listener.Addr().String()},
 	})
 	spec := fmt.Sprintf(`{proxyURLFrom: {secret: {name: link, key: url}}, kthreesConfigSpec: {
 		serverConfig: {etcdArgs: [quota-backend-bytes=%d]}, preK3sCommands: ['mount --mkdir -t tmpfs -o %s etcd %s']}}`, c.quota, etcdDiskSize, etcdDisk)
@@ -157,7 +157,7 @@ func (s *dockerSuite) newFaultCluster(t *testing.T) *faultCluster {
 		site.createFrom("ssh.md", "spec: "+strings.Join(strings.Fields(spec), " "), "192.0.2.10", "192.0.2.10 CONTROL_PLANE_MAX_SURGE=1")
 		// The flavor has no MachineHealthCheck, without which Cluster API ignores the request for a remediation.
 		c.create(t.Context(), &clusterv1.MachineHealthCheck{
-			ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: c.name},
+			Namespace: c.namespace, Name: c.name,
 			Spec: clusterv1.MachineHealthCheckSpec{
 				ClusterName: c.name,
 				Selector:    metav1.LabelSelector{MatchLabels: map[string]string{clusterv1.MachineControlPlaneLabel: ""}},

@@ -54,7 +54,7 @@ func prepareHosted(t testing.TB, at *environment.Management, name string) *hoste
 	h := &hostedCluster{cluster: &cluster{t: t, namespace: "e2e-" + name, name: name, version: version, hosted: true, external: true}}
 	h.requirePodBinaries()
 	h.hostAt(at)
-	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: h.namespace}}
+	namespace := &corev1.Namespace{Name: h.namespace}
 	if !h.hosting.RootOnly {
 		namespace.Labels = map[string]string{"pod-security.kubernetes.io/enforce": "restricted"}
 	}

@@ -12,7 +12,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	clusterctlv1 "sigs.k8s.io/cluster-api/cmd/clusterctl/api/v1alpha3"
 
@@ -34,8 +33,8 @@ func TestHosted_VeleroRestoresChangeNoKey(t *testing.T) {
 
 	// The worst case: the volume is empty, the control plane comes last, and a different application has taken the CA's name.
 	h.hostAt(second)
-	h.create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: h.namespace}})
-	foreign := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: h.name + "-ca"}, Data: map[string][]byte{"ca.crt": []byte("theirs")}}
+	h.create(t.Context(), &corev1.Namespace{Name: h.namespace})
+	foreign := &corev1.Secret{Namespace: h.namespace, Name: h.name + "-ca", Data: map[string][]byte{"ca.crt": []byte("theirs")}}
 	h.create(t.Context(), foreign)
 	h.runVelero("Restore", "hosted-all-but", "backupName: hosted-without-data, excludedResources: [kthreeshostedcontrolplanes]")
 	assert.Empty(t, h.secret(h.name+"-token").OwnerReferences)
@@ -96,7 +95,7 @@ func TestHosted_AMoveIsBlockedAndThenKeepsTheVolume(t *testing.T) {
 	h.awaitSettled(1, 1)
 	h.awaitMovable()
 	keys, uid, volume, pods := h.keys(), h.clusterUID(), h.volumeDir(), h.podUIDs()
-	require.NoError(t, target.Client.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: h.namespace}}))
+	require.NoError(t, target.Client.Create(t.Context(), &corev1.Namespace{Name: h.namespace}))
 
 	// clusterctl waits more than six minutes for a blocked move.
 	_, err := source.Clusterctl(t.Context(), "move", "--namespace="+h.namespace, "--to-kubeconfig="+target.Kubeconfig)

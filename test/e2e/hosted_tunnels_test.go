@@ -217,7 +217,7 @@ func (h *hostedCluster) webhookOn(worker *clusterv1.Machine) tunnelCall {
 			ObjectMeta: meta, AddressType: discoveryv1.AddressTypeIPv4, Ports: []discoveryv1.EndpointPort{{Name: new("https"), Port: new(int32(9443))}},
 			Endpoints: []discoveryv1.Endpoint{{Addresses: []string{host.Address().String()}}},
 		},
-		&admissionv1.ValidatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: meta.Name}, Webhooks: []admissionv1.ValidatingWebhook{{
+		&admissionv1.ValidatingWebhookConfiguration{Name: meta.Name, Webhooks: []admissionv1.ValidatingWebhook{{
 			Name: "webhook.example.com", AdmissionReviewVersions: []string{"v1"}, SideEffects: new(admissionv1.SideEffectClassNone),
 			ObjectSelector: &metav1.LabelSelector{MatchLabels: labels},
 			ClientConfig: admissionv1.WebhookClientConfig{
@@ -225,14 +225,14 @@ func (h *hostedCluster) webhookOn(worker *clusterv1.Machine) tunnelCall {
 			},
 			Rules: []admissionv1.RuleWithOperations{{
 				Operations: []admissionv1.OperationType{admissionv1.Create},
-				Rule:       admissionv1.Rule{APIGroups: []string{""}, APIVersions: []string{"v1"}, Resources: []string{"configmaps"}},
+				APIGroups:  []string{""}, APIVersions: []string{"v1"}, Resources: []string{"configmaps"},
 			}},
 		}}},
 	} {
 		require.NoError(h.t, h.workload.Client.Create(h.t.Context(), object))
 	}
 	return func(ctx context.Context, clientset *kubernetes.Clientset) error {
-		_, err := clientset.CoreV1().ConfigMaps(meta.Namespace).Create(ctx, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "call", Labels: labels}},
+		_, err := clientset.CoreV1().ConfigMaps(meta.Namespace).Create(ctx, &corev1.ConfigMap{Name: "call", Labels: labels},
 			metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
 		if err != nil && strings.Contains(err.Error(), "denied on the worker") {
 			return nil

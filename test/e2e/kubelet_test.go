@@ -58,7 +58,7 @@ func (c *cluster) startHostPod(m *clusterv1.Machine) *hostPod {
 	pod.Namespace = metav1.NamespaceSystem
 	pod.Spec.HostPID, pod.Spec.HostNetwork = true, true
 	pod.Spec.PriorityClassName = "system-node-critical"
-	pod.Spec.Volumes = []corev1.Volume{{Name: "host", VolumeSource: corev1.VolumeSource{HostPath: &corev1.HostPathVolumeSource{Path: "/"}}}}
+	pod.Spec.Volumes = []corev1.Volume{{Name: "host", HostPath: &corev1.HostPathVolumeSource{Path: "/"}}}
 	pod.Spec.Containers[0].VolumeMounts = []corev1.VolumeMount{{Name: "host", MountPath: "/host"}}
 	pod.Spec.Containers[0].SecurityContext = &corev1.SecurityContext{Privileged: new(true)}
 	c.runPod(pod)

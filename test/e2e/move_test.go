@@ -9,7 +9,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/capk3s/capk3s/test/environment"
 )
@@ -23,7 +22,7 @@ func TestMove_ThereAndBackChangesNothing(t *testing.T) {
 	c.awaitMovable()
 	before := c.keepsakes()
 	home := c.at
-	require.NoError(t, other.Client.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: c.namespace}}))
+	require.NoError(t, other.Client.Create(t.Context(), &corev1.Namespace{Name: c.namespace}))
 
 	for _, target := range []*environment.Management{other, home} {
 		c.move(target)

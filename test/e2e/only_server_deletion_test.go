@@ -38,7 +38,7 @@ func TestDeleteOnlyServer_KeepsTheData(t *testing.T) {
 func (c *cluster) deleteOnlyServer(workers int) {
 	c.t.Helper()
 	token, old := c.tokenSecret().Data["value"], c.servers()[0]
-	data := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "kept"}}
+	data := &corev1.ConfigMap{Namespace: metav1.NamespaceDefault, Name: "kept"}
 	require.NoError(c.t, c.workload.Client.Create(c.t.Context(), data))
 
 	require.NoError(c.t, c.at.Client.Delete(c.t.Context(), &old))

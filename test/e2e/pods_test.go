@@ -59,7 +59,7 @@ func (c *cluster) nodeOf(m *clusterv1.Machine) (name string) {
 // sleepingPod returns a Pod for a Node. Its image is the upgrade image of the cluster's first version, which has BusyBox.
 func (c *cluster) sleepingPod(name, node string) *corev1.Pod {
 	return &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: name},
+		Namespace: metav1.NamespaceDefault, Name: name,
 		Spec: corev1.PodSpec{
 			NodeName:                      node,
 			TerminationGracePeriodSeconds: new(int64(1)),

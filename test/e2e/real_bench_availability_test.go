@@ -66,7 +66,7 @@ func writeUntil(ctx context.Context, core *corev1client.CoreV1Client) (writes ti
 		requests.Go(func() {
 			attempt, cancel := context.WithTimeout(context.WithoutCancel(ctx), writeTimeout)
 			defer cancel()
-			object := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{GenerateName: "write-"}}
+			object := &corev1.ConfigMap{GenerateName: "write-"}
 			sent := time.Since(start)
 			err := core.RESTClient().Post().Namespace(metav1.NamespaceDefault).Resource("configmaps").Body(object).MaxRetries(0).Do(attempt).Error()
 			mu.Lock()

@@ -51,7 +51,7 @@ func (s *dockerSuite) compareWithClusterAPIK3s(t *testing.T) {
 // createAndUpgrade measures each operation until exactly three Machines exist, each with a ready Node of the requested version.
 func (s *dockerSuite) createAndUpgrade(t *testing.T, at *environment.Management, name string) (creation, upgrade time.Duration, writes clientWrites) {
 	c := &olderCluster{provider: olderDocker, cluster: &cluster{t: t, at: at, namespace: "e2e-" + name, name: name}}
-	c.create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: c.namespace}})
+	c.create(t.Context(), &corev1.Namespace{Name: c.namespace})
 	defer c.remove()
 	withoutWorkers, _, _ := strings.CutLast(olderManifests, "---")
 	manifests := strings.NewReplacer("replicas: 1", "replicas: 3", "cloudProviderName: external", `cloudProviderName: ""`).Replace(withoutWorkers)

@@ -43,7 +43,7 @@ func (c *dockerCluster) copyCredentials(worker *clusterv1.Machine) leakedCredent
 	withCertificate := func(certificate, key []byte) func() bool {
 		// The CA's certificate is public, so a holder can always present the whole chain.
 		chain := slices.Concat(certificate, []byte("\n"), clientCA[corev1.TLSCertKey])
-		return c.authenticates(&rest.Config{Host: admin.Host, TLSClientConfig: rest.TLSClientConfig{CAData: admin.CAData, CertData: chain, KeyData: key}})
+		return c.authenticates(&rest.Config{Host: admin.Host, CAData: admin.CAData, CertData: chain, KeyData: key})
 	}
 	fromWorker := func(file string) []byte { return []byte(c.onHost(worker, "cat", "/var/lib/rancher/k3s/agent/"+file)) }
 
@@ -62,7 +62,7 @@ func (c *dockerCluster) copyCredentials(worker *clusterv1.Machine) leakedCredent
 		"A kubeconfig":     withCertificate(admin.CertData, admin.KeyData),
 		"A certificate signed with the client CA's key": withCertificate(signed.ClientCertificateData, signed.ClientKeyData),
 		"A service account token": c.authenticates(&rest.Config{
-			Host: admin.Host, TLSClientConfig: rest.TLSClientConfig{CAData: admin.CAData}, BearerToken: c.inWorkload("create token default --duration=2h"),
+			Host: admin.Host, CAData: admin.CAData, BearerToken: c.inWorkload("create token default --duration=2h"),
 		}),
 	}
 }

@@ -26,7 +26,7 @@ func testPodAndScaleDown(t *testing.T, c *dockerCluster) {
 		first := c.serverNames()[0]
 		c.inWorkload("label node " + first + " example.com/first=")
 		require.NoError(c.t, c.workload.Client.Create(c.t.Context(), &appsv1.Deployment{
-			ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "drained"},
+			Namespace: metav1.NamespaceDefault, Name: "drained",
 			Spec: appsv1.DeploymentSpec{
 				Selector: &metav1.LabelSelector{MatchLabels: labels},
 				Template: corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: labels}, Spec: template.Spec},

@@ -29,7 +29,7 @@ const probeSecret, probeValue = "probe", "the-value-of-the-probe"
 func (c *dockerCluster) createSecretValue() {
 	c.t.Helper()
 	require.NoError(c.t, c.workload.Client.Create(c.t.Context(), &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: probeSecret}, StringData: map[string]string{"key": probeValue},
+		Namespace: metav1.NamespaceDefault, Name: probeSecret, StringData: map[string]string{"key": probeValue},
 	}))
 }
 

@@ -145,7 +145,7 @@ func (c *dockerCluster) requireCARotation(want clusterSpec) {
 		c.awaitSpec(want)
 	})
 
-	podConfig := &rest.Config{Host: c.workload.Config.Host, BearerToken: token, TLSClientConfig: rest.TLSClientConfig{CAData: []byte(ca)}}
+	podConfig := &rest.Config{Host: c.workload.Config.Host, BearerToken: token, CAData: []byte(ca)}
 	asPod, err := kubernetes.NewForConfig(podConfig)
 	require.NoError(c.t, err)
 	review, err := asPod.AuthenticationV1().SelfSubjectReviews().Create(c.t.Context(), &authenticationv1.SelfSubjectReview{}, metav1.CreateOptions{})

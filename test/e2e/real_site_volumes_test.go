@@ -37,9 +37,10 @@ func (c *siteCluster) runWriters(hosts ...string) {
 			},
 		}))
 		pod.Spec.NodeSelector = map[string]string{infrav1.HostLabel: host}
-		pod.Spec.Volumes = []corev1.Volume{{Name: "data", VolumeSource: corev1.VolumeSource{
+		pod.Spec.Volumes = []corev1.Volume{{
+			Name:                  "data",
 			PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: host},
-		}}}
+		}}
 		main := &pod.Spec.Containers[0]
 		main.VolumeMounts = []corev1.VolumeMount{{Name: "data", MountPath: "/data"}}
 		main.Command = []string{"sh", "-c", "cat /proc/sys/kernel/random/uuid >>/data/starts; exec sleep inf"}

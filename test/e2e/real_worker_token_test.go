@@ -13,7 +13,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
@@ -56,7 +55,7 @@ func testPerMachineTokens(t *testing.T, c *dockerCluster) {
 	c.scenario(t, "a new worker survives restarts before it registers", func() {
 		c.inWorkload("apply -f - " + noNewNodes)
 		c.eventually("the admission policy", func(ctx context.Context) error {
-			err := c.workload.Client.Create(ctx, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "probe"}}, client.DryRunAll)
+			err := c.workload.Client.Create(ctx, &corev1.Node{Name: "probe"}, client.DryRunAll)
 			if err == nil || !strings.Contains(err.Error(), "no-new-nodes") {
 				return fmt.Errorf("it is not enforced: %w", err)
 			}

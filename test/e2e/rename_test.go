@@ -64,7 +64,7 @@ func TestTopology_KeepsTheServersOfADeletedControlPlane(t *testing.T) {
 // renameControlPlane follows docs/deletion.md, with the foreground propagation of Argo CD.
 func (c *cluster) renameControlPlane(name string) {
 	c.t.Helper()
-	c.create(c.t.Context(), &controlplanev1.KThreesControlPlane{ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: name}, Spec: c.controlPlane().Spec})
+	c.create(c.t.Context(), &controlplanev1.KThreesControlPlane{Namespace: c.namespace, Name: name, Spec: c.controlPlane().Spec})
 	c.followDeletionPage("Use a different name", "NEW", name, "--timeout=10m", "--timeout=10m --cascade=foreground")
 	c.controlPlaneName = name
 	c.awaitAdoption()

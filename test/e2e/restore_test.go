@@ -167,7 +167,7 @@ func (c *cluster) destroyServers() {
 // createWithBucket creates a cluster with one server and one worker, whose snapshots go into the store.
 func (c *cluster) createWithBucket(ctx context.Context, store *environment.S3) {
 	c.t.Helper()
-	c.create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: c.namespace}})
+	c.create(ctx, &corev1.Namespace{Name: c.namespace})
 	bucket := c.createBucketSecret(ctx, store)
 	for _, object := range c.objects(1, 1) {
 		if cp, is := object.(*controlplanev1.KThreesControlPlane); is {
@@ -180,7 +180,7 @@ func (c *cluster) createWithBucket(ctx context.Context, store *environment.S3) {
 // createBucketSecret stores the credentials of the store, and returns the settings that use them.
 func (c *cluster) createBucketSecret(ctx context.Context, store *environment.S3) bootstrapv1.SnapshotS3Spec {
 	c.t.Helper()
-	c.create(ctx, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: "bucket"}, Data: map[string][]byte{
+	c.create(ctx, &corev1.Secret{Namespace: c.namespace, Name: "bucket", Data: map[string][]byte{
 		"etcd-s3-access-key": []byte(store.AccessKey), "etcd-s3-secret-key": []byte(store.SecretKey), "etcd-s3-endpoint-ca": store.CA,
 	}})
 	return bootstrapv1.SnapshotS3Spec{

@@ -190,7 +190,7 @@ const markLabel = "example.com/mark"
 func (c *cluster) mark(name string) {
 	c.t.Helper()
 	require.NoError(c.t, c.workload.Client.Create(c.t.Context(), &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: name, Labels: map[string]string{markLabel: ""}},
+		Namespace: metav1.NamespaceDefault, Name: name, Labels: map[string]string{markLabel: ""},
 	}))
 }
 

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
 // The samples run on sandboxes here. TestReal applies cluster.yaml unchanged.
@@ -15,7 +14,7 @@ func TestSamples_BecomeClusters(t *testing.T) {
 	const namespace = "e2e-samples"
 	first := &cluster{t: t, at: management, namespace: namespace, name: "example", version: version}
 	second := &cluster{t: t, at: management, namespace: namespace, name: "settings", version: version}
-	first.create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
+	first.create(t.Context(), &corev1.Namespace{Name: namespace})
 	for _, sample := range []string{"cluster.yaml", "settings.yaml"} {
 		for _, object := range onSandboxes(t, namespace, "docs/samples/"+sample) {
 			first.create(t.Context(), object)

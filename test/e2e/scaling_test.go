@@ -103,7 +103,7 @@ func (c *cluster) startWriter() (stop func() []string) {
 		for ctx.Err() == nil {
 			name := prefix + strconv.FormatInt(tried.Add(1), 10)
 			attempt, end := context.WithTimeout(ctx, 3*time.Second)
-			if writer.Create(attempt, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: name}}) == nil {
+			if writer.Create(attempt, &corev1.ConfigMap{Namespace: metav1.NamespaceSystem, Name: name}) == nil {
 				acknowledged = append(acknowledged, name)
 				last = time.Now()
 			}

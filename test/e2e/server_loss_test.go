@@ -133,7 +133,7 @@ func (c *cluster) releaseBootingServer() {
 func (c *cluster) checkHealth(ctx context.Context) {
 	c.t.Helper()
 	c.create(ctx, &clusterv1.MachineHealthCheck{
-		ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: c.name},
+		Namespace: c.namespace, Name: c.name,
 		Spec: clusterv1.MachineHealthCheckSpec{
 			ClusterName: c.name,
 			Selector:    metav1.LabelSelector{MatchLabels: map[string]string{clusterv1.MachineControlPlaneLabel: ""}},

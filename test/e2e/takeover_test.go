@@ -15,7 +15,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -64,7 +63,7 @@ func TestTakeover_AClusterOfClusterAPIK3sLivesOn(t *testing.T) {
 	c.awaitSpec(clusterSpec{Servers: 1, Version: newer})
 
 	c.awaitMovable()
-	require.NoError(t, management.Client.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: c.namespace}}))
+	require.NoError(t, management.Client.Create(t.Context(), &corev1.Namespace{Name: c.namespace}))
 	c.move(management)
 	c.awaitOwned(before)
 	c.remove()

@@ -15,7 +15,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -75,12 +74,12 @@ func newTopology(t testing.TB, name, version string, before ...func(*cluster)) *
 	t.Helper()
 	ctx := context.Background()
 	c := &cluster{t: t, at: management, namespace: "e2e-" + name, name: name, version: version}
-	c.create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: c.namespace}})
+	c.create(ctx, &corev1.Namespace{Name: c.namespace})
 	for _, do := range before {
 		do(c)
 	}
 	c.create(ctx, &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: "mirrors"},
+		Namespace: c.namespace, Name: "mirrors",
 		StringData: map[string]string{"registries.yaml": "mirrors: {docker.io: {endpoint: [\"https://mirror.test\"]}}\n"},
 	})
 	for _, object := range clusterClass(t, c.namespace) {
@@ -90,7 +89,7 @@ func newTopology(t testing.TB, name, version string, before ...func(*cluster)) *
 		return clusterv1.ClusterVariable{Name: name, Value: apiextensionsv1.JSON{Raw: []byte(value)}}
 	}
 	c.create(ctx, &clusterv1.Cluster{
-		ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: c.name, Labels: map[string]string{"env": "staging"}},
+		Namespace: c.namespace, Name: c.name, Labels: map[string]string{"env": "staging"},
 		Spec: clusterv1.ClusterSpec{ClusterNetwork: clusterv1.ClusterNetwork{
 			Pods: clusterv1.NetworkRanges{CIDRBlocks: []string{"10.52.0.0/16"}}, Services: clusterv1.NetworkRanges{CIDRBlocks: []string{"10.53.0.0/16"}},
 		}, Topology: clusterv1.Topology{

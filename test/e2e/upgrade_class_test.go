@@ -32,7 +32,7 @@ func TestUpgradeFromRelease_KeepsAClusterClassThatNamesV1beta3(t *testing.T) {
 func (c *releasedCluster) upgradeClusterClass() {
 	c.apply(c.clusterClass(), "--server-side")
 	c.create(c.t.Context(), &clusterv1.Cluster{
-		ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: c.name},
+		Namespace: c.namespace, Name: c.name,
 		Spec: clusterv1.ClusterSpec{Topology: clusterv1.Topology{
 			ClassRef:     clusterv1.ClusterClassRef{Name: "k3s"},
 			Version:      version,

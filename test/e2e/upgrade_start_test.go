@@ -12,7 +12,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -49,7 +48,7 @@ func installRelease(t *testing.T, n int, release releases.Release, namespace str
 		require.NoError(t, err)
 	}
 	c := &releasedCluster{t: t, release: build, cluster: &cluster{t: t, at: at, namespace: namespace, name: releases.FixtureCluster, version: version}}
-	c.create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
+	c.create(t.Context(), &corev1.Namespace{Name: namespace})
 	t.Cleanup(c.cleanUp)
 	return c
 }

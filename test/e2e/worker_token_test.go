@@ -19,7 +19,6 @@ import (
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -50,7 +49,7 @@ func TestWorkerToken_IsUselessAfterTheJoinUntilReopened(t *testing.T) {
 	require.NoError(t, c.workload.Client.Delete(t.Context(), block))
 	require.NoError(t, host.Start(t.Context()))
 	c.awaitSettled(1, 1)
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: host.Name()}}
+	node := &corev1.Node{Name: host.Name()}
 	c.awaitJoinToken(worker, bootstrapv1.JoinTokenRevokedReason)
 	c.awaitBootstrapTokenRejected(worker)
 
@@ -92,20 +91,20 @@ func (c *cluster) useSharedToken() {
 func (c *cluster) blockRegistration() client.Object {
 	c.t.Helper()
 	block := &admissionv1.ValidatingWebhookConfiguration{
-		ObjectMeta: metav1.ObjectMeta{Name: "block-nodes"},
+		Name: "block-nodes",
 		Webhooks: []admissionv1.ValidatingWebhook{{
 			Name:         "block.nodes.example",
 			ClientConfig: admissionv1.WebhookClientConfig{Service: &admissionv1.ServiceReference{Namespace: "default", Name: "missing"}},
 			Rules: []admissionv1.RuleWithOperations{{
 				Operations: []admissionv1.OperationType{admissionv1.Create},
-				Rule:       admissionv1.Rule{APIGroups: []string{""}, APIVersions: []string{"v1"}, Resources: []string{"nodes"}},
+				APIGroups:  []string{""}, APIVersions: []string{"v1"}, Resources: []string{"nodes"},
 			}},
 			SideEffects: new(admissionv1.SideEffectClassNone), AdmissionReviewVersions: []string{"v1"},
 		}},
 	}
 	require.NoError(c.t, c.workload.Client.Create(c.t.Context(), block))
 	c.eventually("new Nodes to be rejected", func(ctx context.Context) error {
-		err := c.workload.Client.Create(ctx, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "probe"}}, client.DryRunAll)
+		err := c.workload.Client.Create(ctx, &corev1.Node{Name: "probe"}, client.DryRunAll)
 		if err == nil || !strings.Contains(err.Error(), block.Webhooks[0].Name) {
 			return fmt.Errorf("the result is %v", err)
 		}

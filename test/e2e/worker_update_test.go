@@ -98,7 +98,7 @@ func testTopologyWorkerUpdate(t *testing.T, at *environment.Management) {
 	const next = "v1.36.4+k3s1"
 	onOwnManagement := func(c *cluster) {
 		c.at = at
-		c.create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: c.namespace}})
+		c.create(t.Context(), &corev1.Namespace{Name: c.namespace})
 	}
 	c := newTopology(t, "topology-update", version, onOwnManagement, withPods, withWorkerUpdates)
 	c.publish(next, release.Good)
@@ -123,7 +123,7 @@ func testForeignWorkerUpdate(t *testing.T, at *environment.Management) {
 	c.scale(1, 1)
 	c.awaitSettled(1, 1)
 	c.create(t.Context(), &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: "foreign"}, Type: clusterv1.ClusterSecretType,
+		Namespace: c.namespace, Name: "foreign", Type: clusterv1.ClusterSecretType,
 		Data: map[string][]byte{"value": c.workerData(), "format": []byte("cloud-config")},
 	})
 	c.withoutSpareWorker()
@@ -207,7 +207,7 @@ func (c *cluster) createExtensionConfig() {
 	secret, err := c.at.Kubectl(ctx, "get", "deployments", "--namespace="+ref.Namespace, "--output=jsonpath={..secretName}")
 	require.NoError(c.t, err)
 	require.NoError(c.t, client.IgnoreAlreadyExists(c.at.Client.Create(ctx, &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: ref.Namespace, Name: secret}, Data: map[string][]byte{"ca.crt": c.at.Config.CAData},
+		Namespace: ref.Namespace, Name: secret, Data: map[string][]byte{"ca.crt": c.at.Config.CAData},
 	})))
 
 	object := &unstructured.Unstructured{}

@@ -178,8 +178,8 @@ func (h *Hosting) admitUsers(ctx context.Context) error {
 	// The API server loads a policy asynchronously.
 	return utilwait.PollUntilContextTimeout(ctx, 100*time.Millisecond, startPatience, true, func(ctx context.Context) (bool, error) {
 		pod := &corev1.Pod{
-			ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "root-only"},
-			Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "pause", Image: cri.PauseImage}}},
+			Namespace: metav1.NamespaceDefault, Name: "root-only",
+			Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "pause", Image: cri.PauseImage}}},
 		}
 		err := m.Client.Create(ctx, pod, client.DryRunAll)
 		if apierrors.IsServiceUnavailable(err) {

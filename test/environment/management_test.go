@@ -35,29 +35,29 @@ func TestManagement_MakesMachinesForClusterAPI(t *testing.T) {
 	t.Cleanup(m.Stop)
 
 	cluster := &clusterv1.Cluster{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "c"},
+		Namespace: "default", Name: "c",
 		Spec: clusterv1.ClusterSpec{
 			InfrastructureRef:    clusterv1.ContractVersionedObjectReference{APIGroup: infrav1.GroupVersion.Group, Kind: "SandboxCluster", Name: "c"},
 			ControlPlaneEndpoint: clusterv1.APIEndpoint{},
 		},
 	}
 	infraCluster := &infrav1.SandboxCluster{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "c"},
-		Spec:       infrav1.SandboxClusterSpec{FailureDomains: []clusterv1.FailureDomain{{Name: "a", ControlPlane: new(true)}}},
+		Namespace: "default", Name: "c",
+		Spec: infrav1.SandboxClusterSpec{FailureDomains: []clusterv1.FailureDomain{{Name: "a", ControlPlane: new(true)}}},
 	}
 	secret := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "data"},
+		Namespace: "default", Name: "data",
 		StringData: map[string]string{"value": "## template: jinja\n" + userData},
 	}
 	labels := map[string]string{clusterv1.ClusterNameLabel: "c", clusterv1.MachineControlPlaneLabel: ""}
 	owner := &clusterv1.Machine{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "m", Labels: labels},
+		Namespace: "default", Name: "m", Labels: labels,
 		Spec: clusterv1.MachineSpec{
 			ClusterName: "c", Bootstrap: clusterv1.Bootstrap{DataSecretName: new("data")}, FailureDomain: "a",
 			InfrastructureRef: clusterv1.ContractVersionedObjectReference{APIGroup: infrav1.GroupVersion.Group, Kind: "SandboxMachine", Name: "m"},
 		},
 	}
-	infraMachine := &infrav1.SandboxMachine{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "m", Labels: labels}}
+	infraMachine := &infrav1.SandboxMachine{Namespace: "default", Name: "m", Labels: labels}
 	for _, obj := range []client.Object{cluster, infraCluster, secret, owner, infraMachine} {
 		require.NoError(t, m.Client.Create(ctx, obj))
 	}

@@ -174,7 +174,7 @@ func (m *Management) Metrics(ctx context.Context, pod *Pod) ([]byte, error) {
 // nothing else.
 func (m *Management) metricsToken(ctx context.Context) (string, error) {
 	meta := metav1.ObjectMeta{Name: "metrics-reader"}
-	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: meta.Name}}
+	account := &corev1.ServiceAccount{Namespace: metav1.NamespaceSystem, Name: meta.Name}
 	for _, object := range []client.Object{
 		account,
 		&rbacv1.ClusterRole{ObjectMeta: meta, Rules: []rbacv1.PolicyRule{{NonResourceURLs: []string{"/metrics"}, Verbs: []string{"get"}}}},

@@ -15,7 +15,6 @@ import (
 	discoveryv1 "k8s.io/api/discovery/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
@@ -26,9 +25,9 @@ import (
 // and leads the Service to the pod. It returns the folder of the certificate.
 func (m *Management) serveWebhook(ctx context.Context, pod *Pod, deployment *appsv1.Deployment) (string, error) {
 	namespace := deployment.Namespace
-	service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{
+	service := &corev1.Service{
 		Namespace: namespace, Name: strings.TrimSuffix(deployment.Name, "-controller-manager") + "-webhook-service",
-	}}
+	}
 	if err := m.Client.Get(ctx, client.ObjectKeyFromObject(service), service); err != nil {
 		return "", fmt.Errorf("reading the webhook's Service: %w", err)
 	}
@@ -63,7 +62,7 @@ func (m *Management) serveWebhook(ctx context.Context, pod *Pod, deployment *app
 	if err := m.trustAdmissionWebhooks(ctx, namespace, bundle); err != nil {
 		return "", err
 	}
-	slice := &discoveryv1.EndpointSlice{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: service.Name}}
+	slice := &discoveryv1.EndpointSlice{Namespace: namespace, Name: service.Name}
 	_, err = controllerutil.CreateOrUpdate(ctx, m.Client, slice, func() error {
 		slice.Labels = map[string]string{discoveryv1.LabelServiceName: service.Name}
 		slice.AddressType = discoveryv1.AddressTypeIPv4

@@ -15,7 +15,7 @@ const Version = "v1.36.3+k3s1"
 // Cluster returns a Cluster with an endpoint, whose control plane is the one that ControlPlane makes for it.
 func Cluster(namespace, name string, change ...func(*clusterv1.Cluster)) *clusterv1.Cluster {
 	return changed(&clusterv1.Cluster{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
+		Namespace: namespace, Name: name,
 		Spec: clusterv1.ClusterSpec{
 			ControlPlaneEndpoint: clusterv1.APIEndpoint{Host: "10.0.0.1", Port: 6443},
 			ControlPlaneRef: clusterv1.ContractVersionedObjectReference{
@@ -30,11 +30,9 @@ func Cluster(namespace, name string, change ...func(*clusterv1.Cluster)) *cluste
 // owner.
 func ControlPlane(cluster *clusterv1.Cluster, change ...func(*controlplanev1.KThreesControlPlane)) *controlplanev1.KThreesControlPlane {
 	obj := &controlplanev1.KThreesControlPlane{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: cluster.Namespace,
-			Name:      cluster.Name + "-control-plane",
-			Labels:    map[string]string{clusterv1.ClusterNameLabel: cluster.Name},
-		},
+		Namespace: cluster.Namespace,
+		Name:      cluster.Name + "-control-plane",
+		Labels:    map[string]string{clusterv1.ClusterNameLabel: cluster.Name},
 		Spec: controlplanev1.KThreesControlPlaneSpec{
 			Replicas: new(int32(1)),
 			Version:  Version,
@@ -52,11 +50,9 @@ func ControlPlane(cluster *clusterv1.Cluster, change ...func(*controlplanev1.KTh
 // Machine returns a worker's Machine, whose KThreesConfig and infrastructure machine have its name.
 func Machine(cluster *clusterv1.Cluster, name string, change ...func(*clusterv1.Machine)) *clusterv1.Machine {
 	return changed(&clusterv1.Machine{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: cluster.Namespace,
-			Name:      name,
-			Labels:    map[string]string{clusterv1.ClusterNameLabel: cluster.Name},
-		},
+		Namespace: cluster.Namespace,
+		Name:      name,
+		Labels:    map[string]string{clusterv1.ClusterNameLabel: cluster.Name},
 		Spec: clusterv1.MachineSpec{
 			ClusterName: cluster.Name,
 			Version:     Version,
@@ -83,11 +79,11 @@ func OfControlPlane(controlPlane *controlplanev1.KThreesControlPlane) func(*clus
 
 // Config returns the KThreesConfig of a Machine. When the Machine exists already, it is its controller.
 func Config(machine *clusterv1.Machine, change ...func(*bootstrapv1.KThreesConfig)) *bootstrapv1.KThreesConfig {
-	obj := &bootstrapv1.KThreesConfig{ObjectMeta: metav1.ObjectMeta{
+	obj := &bootstrapv1.KThreesConfig{
 		Namespace: machine.Namespace,
 		Name:      machine.Name,
 		Labels:    map[string]string{clusterv1.ClusterNameLabel: machine.Spec.ClusterName},
-	}}
+	}
 	if machine.UID != "" {
 		obj.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(machine, clusterv1.GroupVersion.WithKind("Machine"))}
 	}
@@ -97,13 +93,11 @@ func Config(machine *clusterv1.Machine, change ...func(*bootstrapv1.KThreesConfi
 // Secret returns a Secret of Cluster API's type with the label of a cluster.
 func Secret(cluster *clusterv1.Cluster, name string, data map[string]string, change ...func(*corev1.Secret)) *corev1.Secret {
 	obj := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: cluster.Namespace,
-			Name:      name,
-			Labels:    map[string]string{clusterv1.ClusterNameLabel: cluster.Name},
-		},
-		Type: clusterv1.ClusterSecretType,
-		Data: make(map[string][]byte, len(data)),
+		Namespace: cluster.Namespace,
+		Name:      name,
+		Labels:    map[string]string{clusterv1.ClusterNameLabel: cluster.Name},
+		Type:      clusterv1.ClusterSecretType,
+		Data:      make(map[string][]byte, len(data)),
 	}
 	for key, value := range data {
 		obj.Data[key] = []byte(value)

@@ -98,13 +98,13 @@ func (m *controllerManager) release(t testing.TB) {
 // awaitGarbageCollection waits until an object whose only owner doesn't exist disappears.
 func (e *Env) awaitGarbageCollection(t testing.TB) {
 	t.Helper()
-	orphan := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{
+	orphan := &corev1.ConfigMap{
 		Namespace:    e.Namespace(t),
 		GenerateName: "orphan-",
 		OwnerReferences: []metav1.OwnerReference{{
 			APIVersion: "v1", Kind: "ConfigMap", Name: "gone", UID: "00000000-0000-0000-0000-000000000000",
 		}},
-	}}
+	}
 	require.NoError(t, e.Client.Create(context.Background(), orphan))
 	require.Eventually(t, func() bool {
 		err := e.Client.Get(context.Background(), client.ObjectKeyFromObject(orphan), &corev1.ConfigMap{})

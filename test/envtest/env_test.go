@@ -34,7 +34,7 @@ func TestBuilders_MakeObjectsThatTheAPIServerAccepts(t *testing.T) {
 func TestCount_TellsReadsFromWrites(t *testing.T) {
 	ctx := context.Background()
 	c, counter := envtest.Count(env.Client)
-	configMap := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace(t), Name: "x"}}
+	configMap := &corev1.ConfigMap{Namespace: env.Namespace(t), Name: "x"}
 
 	require.NoError(t, c.Create(ctx, configMap))
 	require.NoError(t, c.Get(ctx, client.ObjectKeyFromObject(configMap), configMap))
@@ -59,12 +59,12 @@ func TestFailOn_FailsOnlyTheNthCall(t *testing.T) {
 func TestStartControllerManager_CollectsWhatLostItsOwner(t *testing.T) {
 	env.StartControllerManager(t)
 	ctx := context.Background()
-	owner := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace(t), Name: "owner"}}
+	owner := &corev1.ConfigMap{Namespace: env.Namespace(t), Name: "owner"}
 	env.Create(t, owner)
-	owned := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{
+	owned := &corev1.ConfigMap{
 		Namespace: owner.Namespace, Name: "owned",
 		OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(owner, corev1.SchemeGroupVersion.WithKind("ConfigMap"))},
-	}}
+	}
 	env.Create(t, owned)
 
 	require.NoError(t, env.Client.Delete(ctx, owner))

@@ -13,7 +13,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/capk3s/capk3s/test/fakek3s"
 	"github.com/capk3s/capk3s/test/k3scases"
@@ -130,7 +129,7 @@ func TestReconcileNode_RemovesOnlyAMatchingMemberAndNeverTheLast(t *testing.T) {
 	f := newFixture(t)
 	require.NoError(t, f.Join(fakek3s.Config{Name: "s2", Token: "abc"}))
 	remove := func(name, address string) map[string]string {
-		node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}}
+		node := &corev1.Node{Name: name}
 		fakek3s.MarkServerNode(node)
 		require.False(t, f.ReconcileNode(node))
 		node.Annotations[prefix+"remove"], node.Annotations[prefix+"node-address"] = "true", address

@@ -112,7 +112,7 @@ func (c *Cluster) serveSnapshot(w http.ResponseWriter, r *http.Request, s *serve
 }
 
 func (c *Cluster) listSnapshots(stores []store) snapshotList {
-	list := snapshotList{TypeMeta: metav1.TypeMeta{Kind: "List", APIVersion: "v1"}}
+	list := snapshotList{Kind: "List", APIVersion: "v1"}
 	for _, f := range c.snapshots {
 		if slices.ContainsFunc(stores, func(s store) bool { return s.has(f) }) {
 			list.Items = append(list.Items, f.object(""))

@@ -7,7 +7,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
@@ -43,8 +42,8 @@ func TestRollout_AdvisesARestartOnlyForAVoterWhoseNodeWasDeleted(t *testing.T) {
 		}
 	}
 	node := &corev1.Node{
-		ObjectMeta: metav1.ObjectMeta{Name: booting.Name, Labels: map[string]string{workloadLabel: s.name}},
-		Spec:       corev1.NodeSpec{ProviderID: providerPrefix + booting.Name},
+		Name: booting.Name, Labels: map[string]string{workloadLabel: s.name},
+		Spec: corev1.NodeSpec{ProviderID: providerPrefix + booting.Name},
 	}
 	s.env.Create(t, node)
 	s.await("the nodeRef", func() { s.env.Refresh(t, booting) }, func() error {

@@ -121,7 +121,7 @@ func TestDelete_NamespaceDoesNotWait(t *testing.T) {
 	s := newFixtureWithBucket(t)
 	s.awaitSettled(1, 0)
 	s.awaitRecoverySecret(func() {})
-	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: s.name}}
+	namespace := &corev1.Namespace{Name: s.name}
 	require.NoError(t, s.env.Client.Delete(background, namespace))
 	s.await("the end of the namespace", func() {}, func() error { return errorUnlessGone(namespace) })
 }

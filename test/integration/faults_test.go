@@ -201,8 +201,8 @@ func (p *process) crashed() bool {
 
 func answer(r *http.Request, code int, reason metav1.StatusReason) *http.Response {
 	body, _ := json.Marshal(metav1.Status{
-		TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Status"},
-		Status:   metav1.StatusFailure, Code: int32(code), Reason: reason, Message: "injected", //nolint:gosec // an HTTP status
+		APIVersion: "v1", Kind: "Status",
+		Status: metav1.StatusFailure, Code: int32(code), Reason: reason, Message: "injected", //nolint:gosec // an HTTP status
 	})
 	return &http.Response{
 		StatusCode: code, Status: http.StatusText(code), Proto: "HTTP/1.1", ProtoMajor: 1, ProtoMinor: 1, Request: r,

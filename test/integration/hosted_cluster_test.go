@@ -102,7 +102,7 @@ func newHostedCluster(t testing.TB, change ...func(*hostedManifest)) *hostedClus
 	all.add(s.servers)
 	t.Cleanup(s.deleteObjects)
 	t.Cleanup(s.requireNoSecretsLeaked)
-	h.mergePatch(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: s.name}}, `{"metadata":{"labels":{"pod-security.kubernetes.io/enforce":"restricted"}}}`)
+	h.mergePatch(&corev1.Namespace{Name: s.name}, `{"metadata":{"labels":{"pod-security.kubernetes.io/enforce":"restricted"}}}`)
 
 	m := &hostedManifest{
 		KThreesHostedControlPlane: &controlplanev1.KThreesHostedControlPlane{ObjectMeta: s.metaOf(hostedName)},
@@ -214,7 +214,7 @@ func (h *hostedCluster) reconcile() {
 			Client: uncached, APIReader: uncached, Recorder: &recorder{sink: spoken}, PodOptions: h.podOptions, Clock: &h.clock,
 		}
 	}
-	if _, err := h.reconciler.Reconcile(background, ctrl.Request{NamespacedName: client.ObjectKey{Namespace: h.name, Name: hostedName}}); err != nil {
+	if _, err := h.reconciler.Reconcile(background, ctrl.Request{Namespace: h.name, Name: hostedName}); err != nil {
 		spoken.add(err.Error())
 	}
 }

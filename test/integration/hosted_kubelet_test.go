@@ -97,7 +97,7 @@ func (n *hostingNode) schedule(pod *corev1.Pod, claims map[string]*corev1.Persis
 		return false
 	}
 	err := n.env.Client.SubResource("binding").Create(background, pod, &corev1.Binding{
-		ObjectMeta: metav1.ObjectMeta{Name: pod.Name, UID: pod.UID}, Target: corev1.ObjectReference{Kind: "Node", Name: "hosting"},
+		Name: pod.Name, UID: pod.UID, Target: corev1.ObjectReference{Kind: "Node", Name: "hosting"},
 	})
 	n.requireWritten(err)
 	return err == nil

@@ -84,7 +84,7 @@ func TestHosted_WritesNothingAtRestWithAllOptions(t *testing.T) {
 		m.Spec.Resources.Limits = corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("2e9")}
 		m.Spec.Files = []controlplanev1.HostedFile{{Name: "audit.yaml", Content: "inline"}, fileFrom("config.yaml", "users", "value")}
 	})
-	priority := &schedulingv1.PriorityClass{ObjectMeta: metav1.ObjectMeta{Name: h.name}}
+	priority := &schedulingv1.PriorityClass{Name: h.name}
 	h.env.Create(t, priority, &corev1.Secret{ObjectMeta: h.metaOf("users"), StringData: map[string]string{"value": "referenced"}})
 	h.podOptions = controlplanecontrollers.HostedPodOptions{
 		ImageRepository: "mirror.invalid/k3s", ImagePullSecret: "mirror", PriorityClassName: priority.Name,

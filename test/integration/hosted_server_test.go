@@ -121,7 +121,7 @@ func (s *agentlessServer) withOwnKubeSystem(api http.Handler) http.Handler {
 		case uid == "":
 			sendStatus(w, apierrors.NewNotFound(corev1.Resource("namespaces"), metav1.NamespaceSystem))
 		default:
-			_ = json.NewEncoder(w).Encode(corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: metav1.NamespaceSystem, UID: uid}})
+			_ = json.NewEncoder(w).Encode(corev1.Namespace{Name: metav1.NamespaceSystem, UID: uid})
 		}
 	})
 }

@@ -157,8 +157,8 @@ func (p *infrastructure) boot(ctx context.Context, servers *workload, machine *c
 // registerNode makes the Node as a kubelet and K3s do.
 func registerNode(ctx context.Context, servers *workload, machine *clusterv1.Machine) error {
 	node := &corev1.Node{
-		ObjectMeta: metav1.ObjectMeta{Name: machine.Name, Labels: map[string]string{workloadLabel: servers.id}},
-		Spec:       corev1.NodeSpec{ProviderID: providerPrefix + machine.Name},
+		Name: machine.Name, Labels: map[string]string{workloadLabel: servers.id},
+		Spec: corev1.NodeSpec{ProviderID: providerPrefix + machine.Name},
 	}
 	node.Status = corev1.NodeStatus{
 		NodeInfo:  corev1.NodeSystemInfo{KubeletVersion: machine.Spec.Version},

@@ -197,9 +197,7 @@ func (s *fixture) asOlderProvider(version string, others []metav1.OwnerReference
 func (s *fixture) recreate(secret *corev1.Secret, kind corev1.SecretType, owners []metav1.OwnerReference) {
 	s.Helper()
 	require.NoError(s, s.env.Client.Create(background, &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: s.name, Name: secret.Name, OwnerReferences: owners, Labels: map[string]string{clusterv1.ClusterNameLabel: s.name},
-		},
+		Namespace: s.name, Name: secret.Name, OwnerReferences: owners, Labels: map[string]string{clusterv1.ClusterNameLabel: s.name},
 		Type: kind, Data: secret.Data,
 	}, client.FieldOwner("manager")))
 }

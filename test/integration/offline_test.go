@@ -13,7 +13,6 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sync/errgroup"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/cluster-api/util/test/builder"
@@ -159,17 +158,15 @@ func (s *fixture) createOfflineCluster(namespace, name string, port int32, keys 
 	infraMachine.Object["spec"] = map[string]any{"providerID": providerPrefix + name}
 	for i := range keys {
 		objects = append(objects, &corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{
-				Namespace: namespace, Name: name + keys[i].Name[len(s.name):], Annotations: keys[i].Annotations,
-				Labels: map[string]string{clusterv1.ClusterNameLabel: name, controlplanev1.ManagedLabel: ""},
-			},
-			Type: keys[i].Type, Data: keys[i].Data,
+			Namespace: namespace, Name: name + keys[i].Name[len(s.name):], Annotations: keys[i].Annotations,
+			Labels: map[string]string{clusterv1.ClusterNameLabel: name, controlplanev1.ManagedLabel: ""},
+			Type:   keys[i].Type, Data: keys[i].Data,
 		})
 	}
 	data := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, Labels: map[string]string{clusterv1.ClusterNameLabel: name}},
-		Type:       clusterv1.ClusterSecretType,
-		Data:       map[string][]byte{"value": []byte("#cloud-config")},
+		Namespace: namespace, Name: name, Labels: map[string]string{clusterv1.ClusterNameLabel: name},
+		Type: clusterv1.ClusterSecretType,
+		Data: map[string][]byte{"value": []byte("#cloud-config")},
 	}
 	for _, object := range append(objects, data, cluster) {
 		if err := s.env.Client.Create(background, object); err != nil {

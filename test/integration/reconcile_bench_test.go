@@ -89,7 +89,7 @@ func newSettledFixture(b *testing.B, snapshots int) *fixture {
 	require.NoError(b, group.Wait())
 	announce := fmt.Appendf(nil, `{"metadata":{"annotations":{"etcd.k3s.cattle.io/local-snapshots-timestamp":%q}}}`, time.Now().Format(time.RFC3339))
 	for i := range servers {
-		node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: servers[i].Name}}
+		node := &corev1.Node{Name: servers[i].Name}
 		require.NoError(b, env.Client.Patch(background, node, client.RawPatch(types.MergePatchType, announce)))
 	}
 	return s

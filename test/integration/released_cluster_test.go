@@ -60,17 +60,17 @@ func newReleasedCluster(t *testing.T, release releases.Release, namespace string
 // prepareNamespace creates the namespace, and lets Cluster API use the sandbox provider's kinds.
 func (c *releasedCluster) prepareNamespace() {
 	c.Helper()
-	require.NoError(c, client.IgnoreAlreadyExists(env.Client.Create(background, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: c.name}})))
+	require.NoError(c, client.IgnoreAlreadyExists(env.Client.Create(background, &corev1.Namespace{Name: c.name})))
 	for _, plural := range []string{"sandboxclusters", "sandboxmachines", "sandboxmachinetemplates"} {
 		// The provider's kustomization adds this label.
-		crd := &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: plural + ".infrastructure.cluster.x-k8s.io"}}
+		crd := &apiextensionsv1.CustomResourceDefinition{Name: plural + ".infrastructure.cluster.x-k8s.io"}
 		c.patch(crd, map[string]any{"metadata": map[string]any{"labels": map[string]string{"cluster.x-k8s.io/v1beta2": "v1beta1"}}})
 	}
 }
 
 // serveRecordedUID gives the workload cluster's Namespace kube-system the UID that the release recorded, if it recorded one.
 func (c *releasedCluster) serveRecordedUID() {
-	namespace := corev1.Namespace{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Namespace"}, ObjectMeta: metav1.ObjectMeta{Name: metav1.NamespaceSystem}}
+	namespace := corev1.Namespace{APIVersion: "v1", Kind: "Namespace", Name: metav1.NamespaceSystem}
 	uid, recorded := c.recordOf(c.only(controlplanev1.KThreesControlPlaneKind))["clusterUID"]
 	if !recorded {
 		return
@@ -105,7 +105,7 @@ func (c *releasedCluster) startMachines() {
 		}
 	}
 	for _, captured := range c.stored.Nodes {
-		node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: captured.Name, Labels: captured.Labels, Annotations: captured.Annotations}, Spec: captured.Spec}
+		node := &corev1.Node{Name: captured.Name, Labels: captured.Labels, Annotations: captured.Annotations, Spec: captured.Spec}
 		node.Labels[workloadLabel] = c.name
 		node.Status = corev1.NodeStatus{NodeInfo: captured.Status.NodeInfo, Conditions: slices.DeleteFunc(captured.Status.Conditions,
 			func(condition corev1.NodeCondition) bool { return condition.Type == "EtcdIsVoter" })}

@@ -79,7 +79,7 @@ const snapshotsPath = "/apis/k3s.cattle.io/v1/etcdsnapshotfiles"
 // snapshotCRD is for K3s' list of snapshots.
 func snapshotCRD() *apiextensionsv1.CustomResourceDefinition {
 	return &apiextensionsv1.CustomResourceDefinition{
-		ObjectMeta: metav1.ObjectMeta{Name: "etcdsnapshotfiles." + snapshot.Kind.Group},
+		Name: "etcdsnapshotfiles." + snapshot.Kind.Group,
 		Spec: apiextensionsv1.CustomResourceDefinitionSpec{
 			Group: snapshot.Kind.Group, Scope: apiextensionsv1.ClusterScoped,
 			Names: apiextensionsv1.CustomResourceDefinitionNames{Kind: snapshot.Kind.Kind, Plural: "etcdsnapshotfiles"},

@@ -11,7 +11,6 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
@@ -67,7 +66,7 @@ func TestLocalVolumes_DeletedMachinesKeepTheirDisksUntilConsent(t *testing.T) {
 func (s *fixture) bindVolume(machine *clusterv1.Machine) {
 	s.Helper()
 	onNode := corev1.NodeSelectorRequirement{Key: corev1.LabelHostname, Operator: corev1.NodeSelectorOpIn, Values: []string{machine.Status.NodeRef.Name}}
-	volume := &corev1.PersistentVolume{ObjectMeta: metav1.ObjectMeta{GenerateName: "pvc-"}, Spec: corev1.PersistentVolumeSpec{
+	volume := &corev1.PersistentVolume{GenerateName: "pvc-", Spec: corev1.PersistentVolumeSpec{
 		AccessModes:            []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce},
 		Capacity:               corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("1Mi")},
 		ClaimRef:               &corev1.ObjectReference{Namespace: "shop", Name: machine.Name},

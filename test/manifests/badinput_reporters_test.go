@@ -130,7 +130,7 @@ func controlPlaneCondition(reason string) reporter {
 func labelSandboxTemplateCRD(t *testing.T) {
 	t.Helper()
 	env.Require(t)
-	crd := &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: "sandboxmachinetemplates.infrastructure.cluster.x-k8s.io"}}
+	crd := &apiextensionsv1.CustomResourceDefinition{Name: "sandboxmachinetemplates.infrastructure.cluster.x-k8s.io"}
 	label := client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"labels":{"cluster.x-k8s.io/v1beta2":"v1beta1"}}}`))
 	require.NoError(t, env.Client.Patch(t.Context(), crd, label))
 }

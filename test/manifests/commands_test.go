@@ -11,7 +11,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -31,7 +30,7 @@ func TestDocs_CommandsForTheTokenRun(t *testing.T) {
 	ctx := context.Background()
 	cluster := envtest.Cluster(env.Namespace(t), "my-cluster")
 	env.Create(t, cluster, envtest.ControlPlane(cluster, func(cp *controlplanev1.KThreesControlPlane) { cp.Name = "my-cluster-control-plane" }))
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: cluster.Namespace, Name: "my-cluster-token"}}
+	secret := &corev1.Secret{Namespace: cluster.Namespace, Name: "my-cluster-token"}
 	server := envtest.Machine(cluster, "server")
 	server.Labels = map[string]string{clusterv1.ClusterNameLabel: cluster.Name, clusterv1.MachineControlPlaneLabel: ""}
 	env.Create(t, server)
@@ -63,7 +62,7 @@ func TestDocs_CommandsForTheTokenRun(t *testing.T) {
 			env.Refresh(t, server)
 			require.Equal(t, "true", server.Annotations[controlplanev1.DeleteLocalVolumesAnnotation])
 		case 8:
-			cp := &controlplanev1.KThreesControlPlane{ObjectMeta: metav1.ObjectMeta{Namespace: cluster.Namespace, Name: "my-cluster-control-plane"}}
+			cp := &controlplanev1.KThreesControlPlane{Namespace: cluster.Namespace, Name: "my-cluster-control-plane"}
 			env.Refresh(t, cp)
 			require.Equal(t, "true", cp.Annotations[controlplanev1.AllowInitAnnotation])
 		}
@@ -82,7 +81,7 @@ func TestDocs_CommandsThatChangeAClusterRun(t *testing.T) {
 			controlPlane := envtest.ControlPlane(cluster, func(cp *controlplanev1.KThreesControlPlane) {
 				cp.Name, cp.Spec.Version = tt.controlPlane, tt.from
 			})
-			workers := &clusterv1.MachineDeployment{ObjectMeta: metav1.ObjectMeta{Namespace: cluster.Namespace, Name: "example-md-0"}}
+			workers := &clusterv1.MachineDeployment{Namespace: cluster.Namespace, Name: "example-md-0"}
 			workers.Spec.ClusterName, workers.Spec.Template.Spec = cluster.Name, envtest.Machine(cluster, "example").Spec
 			workers.Spec.Template.Spec.Version = tt.from
 			workers.Spec.Selector.MatchLabels = map[string]string{clusterv1.ClusterNameLabel: cluster.Name}

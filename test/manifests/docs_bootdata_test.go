@@ -98,7 +98,7 @@ func bootstrapWithEvents(t *testing.T, recorder events.EventRecorder, cluster *c
 	if config.Status.DataSecretName == "" {
 		return config, nil
 	}
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: config.Namespace, Name: config.Status.DataSecretName}}
+	secret := &corev1.Secret{Namespace: config.Namespace, Name: config.Status.DataSecretName}
 	env.Refresh(t, secret)
 	return config, secret.Data["value"]
 }

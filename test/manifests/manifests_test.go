@@ -101,8 +101,8 @@ func TestManifests_AreAcceptedByTheAPIServer(t *testing.T) {
 			assert.Contains(t, container.Args, provider.controllers)
 
 			pod := &corev1.Pod{
-				ObjectMeta: metav1.ObjectMeta{Namespace: provider.namespace, GenerateName: "manager-"},
-				Spec:       deployment.Spec.Template.Spec,
+				Namespace: provider.namespace, GenerateName: "manager-",
+				Spec: deployment.Spec.Template.Spec,
 			}
 			require.NoError(t, env.Client.Create(ctx, pod))
 			assert.Equal(t, "restricted", namespaceOf(t, provider.namespace).Labels["pod-security.kubernetes.io/enforce"])

@@ -28,7 +28,7 @@ func TestWatch_HearsWhatObjectsSaidOnce(t *testing.T) {
 	cluster := envtest.Cluster(env.Namespace(t), "c1")
 	secret := envtest.Secret(cluster, "c1-token", map[string]string{"value": secretToken})
 	event := &corev1.Event{
-		ObjectMeta:     metav1.ObjectMeta{Namespace: cluster.Namespace, Name: "e1"},
+		Namespace: cluster.Namespace, Name: "e1",
 		InvolvedObject: corev1.ObjectReference{Namespace: cluster.Namespace}, Message: "event: " + secretToken,
 	}
 	machine := envtest.Machine(cluster, "m1")

@@ -23,7 +23,6 @@ import (
 	"google.golang.org/grpc/backoff"
 	"google.golang.org/grpc/credentials/insecure"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -66,13 +65,13 @@ func Bootstrap(t testing.TB, password string, files map[string][]byte) Entry {
 // Node returns a Node as kube-apiserver stores it.
 func Node(t testing.TB, name, version string, server bool) Entry {
 	t.Helper()
-	node := corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}, Status: corev1.NodeStatus{NodeInfo: corev1.NodeSystemInfo{KubeletVersion: version}}}
+	node := corev1.Node{Name: name, Status: corev1.NodeStatus{NodeInfo: corev1.NodeSystemInfo{KubeletVersion: version}}}
 	if server {
 		node.Labels = map[string]string{"node-role.kubernetes.io/control-plane": "true", "node-role.kubernetes.io/etcd": "true"}
 	}
 	raw, err := node.Marshal()
 	require.NoError(t, err)
-	envelope, err := (&runtime.Unknown{TypeMeta: runtime.TypeMeta{APIVersion: "v1", Kind: "Node"}, Raw: raw}).Marshal()
+	envelope, err := (&runtime.Unknown{APIVersion: "v1", Kind: "Node", Raw: raw}).Marshal()
 	require.NoError(t, err)
 	return Entry{"/registry/minions/" + name, append([]byte("k8s\x00"), envelope...)}
 }

@@ -66,7 +66,7 @@ func fileEntry(file bootdata.File) (types.File, error) {
 	if err != nil {
 		return types.File{}, err
 	}
-	entry := types.File{Node: types.Node{Path: file.Path}}
+	entry := types.File{Path: file.Path}
 	entry.User, entry.Group = owner(file.Owner)
 	if file.Permissions != "" || !file.Append {
 		mode, err := modeOf(file)

@@ -90,14 +90,15 @@ func (c *code) name() string {
 func (c *code) complete() bool { return !c.failed && len(c.tokens) == 0 }
 
 func (c *code) expression() string {
-	out := c.operation()
+	var out strings.Builder
+	out.WriteString(c.operation())
 	for c.accept("if") {
-		out += " if " + c.operation()
+		out.WriteString(" if " + c.operation())
 		if c.accept("else") {
-			out += " else " + c.expression()
+			out.WriteString(" else " + c.expression())
 		}
 	}
-	return out
+	return out.String()
 }
 
 // operation parses a sequence of operands and binary operators. Operator precedence can be ignored, because the tokens are
@@ -130,19 +131,19 @@ func (c *code) operation() string {
 }
 
 func (c *code) operand() string {
-	out := ""
+	var out strings.Builder
 	for c.at("-", "+") {
-		out += c.next().text
+		out.WriteString(c.next().text)
 	}
-	out += c.accesses(c.primary())
+	out.WriteString(c.accesses(c.primary()))
 	for {
 		switch {
 		case c.accept("|"):
-			out += "|" + c.builtin(filters)
+			out.WriteString("|" + c.builtin(filters))
 		case c.accept("is"):
-			out += " is " + c.test()
+			out.WriteString(" is " + c.test())
 		default:
-			return out
+			return out.String()
 		}
 	}
 }
@@ -181,11 +182,12 @@ func (c *code) primary() string {
 	case next.kind == numberToken, slices.Contains(constants, next.text):
 		return next.text
 	case next.kind == stringToken:
-		value := unquote(next.text)
+		var value strings.Builder
+		value.WriteString(unquote(next.text))
 		for c.peek(0).kind == stringToken {
-			value += unquote(c.next().text)
+			value.WriteString(unquote(c.next().text))
 		}
-		return quote(value)
+		return quote(value.String())
 	case next.kind == nameToken && c.at("("):
 		c.require(slices.Contains(functions, next.text))
 		return next.text + c.arguments()
@@ -212,15 +214,16 @@ func (c *code) pair() string {
 
 // list parses comma-separated items up to and including the closing bracket.
 func (c *code) list(closing string, item func() string) string {
-	out := ""
+	var out strings.Builder
 	for !c.failed && !c.at(closing) {
-		if out += item(); !c.accept(",") {
+		out.WriteString(item())
+		if !c.accept(",") {
 			break
 		}
-		out += ", "
+		out.WriteString(", ")
 	}
 	c.require(c.accept(closing))
-	return out + closing
+	return out.String() + closing
 }
 
 func (c *code) arguments() string {

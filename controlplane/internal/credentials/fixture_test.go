@@ -43,9 +43,9 @@ func newFixture(t *testing.T) *fixture {
 	t.Helper()
 	f := &fixture{server: httptest.NewUnstartedServer(nil)}
 	t.Cleanup(f.server.Close)
-	owner := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "hosted", UID: "owner-uid"}}
+	owner := &metav1.PartialObjectMetadata{Namespace: "ns", Name: "hosted", UID: "owner-uid"}
 	cluster := &clusterv1.Cluster{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "c1", UID: "cluster-uid"},
+		Namespace: "ns", Name: "c1", UID: "cluster-uid",
 		Spec: clusterv1.ClusterSpec{
 			ControlPlaneEndpoint: clusterv1.APIEndpoint{Host: "127.0.0.1", Port: int32(f.server.Listener.Addr().(*net.TCPAddr).Port)},
 			ControlPlaneRef:      clusterv1.ContractVersionedObjectReference{APIGroup: ownerKind.Group, Kind: ownerKind.Kind, Name: owner.Name},
@@ -56,10 +56,8 @@ func newFixture(t *testing.T) *fixture {
 	}
 	c := f.newClient(t)
 	f.Input = Input{
-		Keeper: clustersecret.Keeper{
-			Client: c, APIReader: c, Recorder: &events.FakeRecorder{}, Cluster: cluster, Now: time.Now(),
-			Owner: clustersecret.Owner{Object: owner, Kind: ownerKind, ReadState: readState},
-		},
+		Client: c, APIReader: c, Recorder: &events.FakeRecorder{}, Cluster: cluster, Now: time.Now(),
+		Owner:       clustersecret.Owner{Object: owner, Kind: ownerKind, ReadState: readState},
 		Memory:      &Memory{},
 		Phase:       initialization.NotStarted,
 		Record:      &initialization.Record{},
@@ -122,14 +120,14 @@ func (f *fixture) initialize(t *testing.T, phase initialization.Phase) Result {
 func (f *fixture) createSecret(t *testing.T, name, key, value string) {
 	t.Helper()
 	require.NoError(t, f.Client.Create(t.Context(), &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: f.Cluster.Namespace, Name: name},
-		Data:       map[string][]byte{key: []byte(value)},
+		Namespace: f.Cluster.Namespace, Name: name,
+		Data: map[string][]byte{key: []byte(value)},
 	}))
 }
 
 func (f *fixture) deleteSecret(t *testing.T, name string) {
 	t.Helper()
 	require.NoError(t, f.Client.Delete(t.Context(), &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: f.Cluster.Namespace, Name: name},
+		Namespace: f.Cluster.Namespace, Name: name,
 	}))
 }

@@ -5,7 +5,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
@@ -17,7 +16,7 @@ import (
 func TestProxy_UsesEitherSecretAndNeverADirectConnection(t *testing.T) {
 	t.Parallel()
 	secret := func(name, value string) client.Object {
-		return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: name}, Data: map[string][]byte{"value": []byte(value)}}
+		return &corev1.Secret{Namespace: "n", Name: name, Data: map[string][]byte{"value": []byte(value)}}
 	}
 	site := secret("site", "socks5://referenced")
 	kubeconfig := secret("c-kubeconfig", "current-context: c\ncontexts: [{name: c, context: {cluster: c}}]\n"+

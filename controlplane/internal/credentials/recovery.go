@@ -103,7 +103,7 @@ func (r *Recovery) write(ctx context.Context, reader client.Reader, v verified) 
 	if err != nil || needless {
 		return false, err
 	}
-	wanted := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: r.Keeper.Cluster.Namespace, Name: r.Name()}, Type: clusterv1.ClusterSecretType}
+	wanted := &corev1.Secret{Namespace: r.Keeper.Cluster.Namespace, Name: r.Name(), Type: clusterv1.ClusterSecretType}
 	if stored != nil {
 		wanted = stored.DeepCopy()
 	}
@@ -182,7 +182,7 @@ func (r *Recovery) copies(ctx context.Context, reader client.Reader, previous []
 	}
 	delete(replaces, certs.KubeconfigSecretName(cluster))
 
-	list := secretList{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "List"}}
+	list := secretList{APIVersion: "v1", Kind: "List"}
 	for _, name := range slices.Sorted(maps.Keys(replaces)) {
 		current, err := r.read(ctx, reader, name)
 		if err != nil {
@@ -215,9 +215,9 @@ func portable(secret *corev1.Secret, earlier map[string][]byte) corev1.Secret {
 	annotations := maps.Clone(secret.Annotations)
 	delete(annotations, corev1.LastAppliedConfigAnnotation)
 	return corev1.Secret{
-		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"},
-		ObjectMeta: metav1.ObjectMeta{Name: secret.Name, Labels: secret.Labels, Annotations: annotations},
-		Type:       secret.Type,
-		Data:       data,
+		APIVersion: "v1", Kind: "Secret",
+		Name: secret.Name, Labels: secret.Labels, Annotations: annotations,
+		Type: secret.Type,
+		Data: data,
 	}
 }

@@ -31,19 +31,17 @@ func newView(servers int, changes ...change) *View {
 	for i := range servers {
 		name := fmt.Sprintf("m%d", i)
 		v.Machines.Insert(&clusterv1.Machine{
-			ObjectMeta: metav1.ObjectMeta{Name: name, CreationTimestamp: created, Annotations: map[string]string{
+			Name: name, CreationTimestamp: created, Annotations: map[string]string{
 				controlplanev1.PreTerminateHookAnnotation: "", controlplanev1.EtcdMemberAnnotation: memberName(name),
-			}},
+			},
 			Spec:   clusterv1.MachineSpec{Bootstrap: clusterv1.Bootstrap{DataSecretName: &name}},
 			Status: clusterv1.MachineStatus{NodeRef: clusterv1.MachineNodeReference{Name: name}},
 		})
 		v.Nodes[name] = &corev1.Node{
-			ObjectMeta: metav1.ObjectMeta{
-				Name: name, CreationTimestamp: created,
-				Labels:      map[string]string{k3s.ControlPlaneLabel: "true"},
-				Annotations: map[string]string{k3s.EtcdNodeNameAnnotation: memberName(name)},
-			},
-			Status: nodeStatus(corev1.ConditionTrue, corev1.ConditionTrue),
+			Name: name, CreationTimestamp: created,
+			Labels:      map[string]string{k3s.ControlPlaneLabel: "true"},
+			Annotations: map[string]string{k3s.EtcdNodeNameAnnotation: memberName(name)},
+			Status:      nodeStatus(corev1.ConditionTrue, corev1.ConditionTrue),
 		}
 		v.Members = append(v.Members, k3s.Member{Name: memberName(name)})
 	}

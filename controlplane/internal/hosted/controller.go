@@ -145,7 +145,7 @@ func requestFor(namespace, name string) []ctrl.Request {
 	if name == "" {
 		return nil
 	}
-	return []ctrl.Request{{NamespacedName: client.ObjectKey{Namespace: namespace, Name: name}}}
+	return []ctrl.Request{{Namespace: namespace, Name: name}}
 }
 
 func clusterToControlPlane(_ context.Context, o client.Object) []ctrl.Request {
@@ -188,7 +188,7 @@ func (r *Reconciler) reconcileOwned(ctx context.Context, key client.ObjectKey) (
 		return 0, err
 	}
 	s := &scope{
-		facts:  facts{cluster: cluster, controlPlane: controlPlane},
+		cluster: cluster, controlPlane: controlPlane,
 		now:    cmp.Or[clock.PassiveClock](r.Clock, clock.RealClock{}).Now(),
 		memory: r.memories.Of(cluster, controlPlane),
 	}

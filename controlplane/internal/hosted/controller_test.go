@@ -22,7 +22,7 @@ func TestReconcile_KeepsMemoryOnlyForControlPlanesOfItsShard(t *testing.T) {
 	require.NoError(t, controlplanev1.AddToScheme(scheme))
 	for label, want := range map[string]bool{"a": true, "b": false} {
 		controlPlane := &controlplanev1.KThreesHostedControlPlane{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "c", Labels: map[string]string{clusterv1.WatchLabel: label}},
+			Namespace: "default", Name: "c", Labels: map[string]string{clusterv1.WatchLabel: label},
 		}
 		key := client.ObjectKeyFromObject(controlPlane)
 		r := &Reconciler{Client: fake.NewClientBuilder().WithScheme(scheme).WithObjects(controlPlane).Build(), WatchFilterValue: "a"}
@@ -38,11 +38,11 @@ func TestReconcile_KeepsMemoryOnlyForControlPlanesOfItsShard(t *testing.T) {
 func TestReconcile_ReportsAMissingClusterDuringDeletion(t *testing.T) {
 	scheme := runtime.NewScheme()
 	require.NoError(t, errors.Join(controlplanev1.AddToScheme(scheme), clusterv1.AddToScheme(scheme)))
-	controlPlane := &controlplanev1.KThreesHostedControlPlane{ObjectMeta: metav1.ObjectMeta{
+	controlPlane := &controlplanev1.KThreesHostedControlPlane{
 		Namespace: "default", Name: "c", Labels: map[string]string{clusterv1.ClusterNameLabel: "gone"},
 		DeletionTimestamp: new(metav1.Now()), Finalizers: []string{controlplanev1.Finalizer},
 		OwnerReferences: []metav1.OwnerReference{{APIVersion: clusterv1.GroupVersion.String(), Kind: clusterv1.ClusterKind, Name: "gone"}},
-	}}
+	}
 	recorder := events.NewFakeRecorder(1)
 	r := &Reconciler{Client: fake.NewClientBuilder().WithScheme(scheme).WithObjects(controlPlane).Build(), Recorder: recorder}
 

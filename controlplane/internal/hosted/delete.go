@@ -112,6 +112,6 @@ func (f *facts) deletable(withClaim bool) (objects []client.Object) {
 
 func (r *Reconciler) reportDeleting(s *scope, reason, message string) {
 	r.setConditions(s,
-		condition{Condition: metav1.Condition{Type: controlplanev1.DeletingCondition, Status: metav1.ConditionTrue, Reason: reason, Message: message}},
+		condition{Type: controlplanev1.DeletingCondition, Status: metav1.ConditionTrue, Reason: reason, Message: message},
 		warning(controlplanev1.AvailableCondition, refusal.Wait(clusterv1.NotAvailableReason, "The control plane is being deleted")))
 }

@@ -30,9 +30,9 @@ func TestReconcile_FromAStaleCacheLeavesTheCopiesToTheGarbageCollector(t *testin
 	cluster.Spec.ControlPlaneRef = clusterv1.ContractVersionedObjectReference{
 		APIGroup: controlplanev1.GroupVersion.Group, Kind: "KThreesHostedControlPlane", Name: "c",
 	}
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{
+	secret := &corev1.Secret{
 		Namespace: "default", Name: hostedserver.ConfigSecretName("c"), Labels: map[string]string{controlplanev1.ManagedLabel: ""},
-	}}
+	}
 	c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(cluster, controlPlane, secret).Build()
 	r := &Reconciler{Client: c, APIReader: c}
 	reconcile := func() error {
@@ -49,7 +49,7 @@ func TestReconcile_FromAStaleCacheLeavesTheCopiesToTheGarbageCollector(t *testin
 }
 
 func TestFindRestoredKey_IgnoresKeysThatACurrentOrPreviousClusterOwns(t *testing.T) {
-	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "c", UID: "current"}}
+	cluster := &clusterv1.Cluster{Namespace: "default", Name: "c", UID: "current"}
 	previous := cluster.DeepCopy()
 	previous.UID = "previous"
 	for want, ownerSets := range map[string][][]metav1.OwnerReference{
@@ -57,9 +57,9 @@ func TestFindRestoredKey_IgnoresKeysThatACurrentOrPreviousClusterOwns(t *testing
 		"":        {{clustersecret.ClusterReference(cluster)}, {clustersecret.ClusterReference(previous)}},
 	} {
 		for _, owners := range ownerSets {
-			secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{
+			secret := &corev1.Secret{
 				Namespace: "default", Name: "c-token", Labels: map[string]string{controlplanev1.ManagedLabel: ""}, OwnerReferences: owners,
-			}}
+			}
 			f := &facts{cluster: cluster, controlPlane: &controlplanev1.KThreesHostedControlPlane{}}
 			found, err := f.findRestoredKey(t.Context(), fake.NewClientBuilder().WithObjects(secret).Build())
 			require.NoError(t, err)

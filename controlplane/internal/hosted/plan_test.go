@@ -29,14 +29,15 @@ var (
 // running returns the scope of an initialized cluster at rest. One server uses SQLite.
 func running(t *testing.T, replicas int32) *scope {
 	t.Helper()
-	s := &scope{now: now, facts: facts{
-		cluster: &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Name: "a"}},
+	s := &scope{
+		now:     now,
+		cluster: &clusterv1.Cluster{Name: "a"},
 		controlPlane: &controlplanev1.KThreesHostedControlPlane{
-			ObjectMeta: metav1.ObjectMeta{Name: "a", CreationTimestamp: created, Annotations: map[string]string{}},
+			Name: "a", CreationTimestamp: created, Annotations: map[string]string{},
 		},
 		record:   &initialization.Record{Time: created, Served: true, ClusterUID: "uid", Certificates: map[string]string{"ca": "fingerprint"}},
 		services: map[string]*corev1.Service{},
-	}}
+	}
 	s.spec().Version, s.spec().Replicas, s.spec().ControlPlaneEndpoint = "v1.36.3+k3s1", &replicas, clusterv1.APIEndpoint{Host: "a.example.com", Port: 6443}
 	if s.claim = (&corev1.PersistentVolumeClaim{}); replicas > 1 {
 		s.claim, s.spec().ServerConfig.Datastore.Endpoint = nil, "postgres://db.example.com/a"

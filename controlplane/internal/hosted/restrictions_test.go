@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	utilnet "k8s.io/apimachinery/pkg/util/net"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
@@ -67,7 +66,7 @@ func TestRestrict_OnlyWarnsAControlPlaneThatRanBefore(t *testing.T) {
 }
 
 func TestApplyServices_TakesNoPortThatServiceLBWouldShare(t *testing.T) {
-	serviceLB := []client.Object{&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "svclb", Labels: map[string]string{servicelb.PodLabel: "traefik"}}}}
+	serviceLB := []client.Object{&corev1.Pod{Name: "svclb", Labels: map[string]string{servicelb.PodLabel: "traefik"}}}
 	allowsAll := PodOptions{LoadBalancerPorts: []utilnet.PortRange{{Base: 1, Size: 65535}}}
 	for name, tc := range map[string]struct {
 		objects        []client.Object

@@ -41,15 +41,15 @@ func unless(problem *refusal.Error, conditionType, reason string) condition {
 	if problem != nil {
 		return warning(conditionType, problem)
 	}
-	return condition{Condition: metav1.Condition{Type: conditionType, Status: metav1.ConditionTrue, Reason: reason}}
+	return condition{Type: conditionType, Status: metav1.ConditionTrue, Reason: reason}
 }
 
 // activity returns a condition such as ScalingUp, whose reasons are its type with or without the prefix Not.
 func activity(conditionType string, active bool, message string) condition {
 	if active {
-		return condition{Condition: metav1.Condition{Type: conditionType, Status: metav1.ConditionTrue, Reason: conditionType, Message: message}}
+		return condition{Type: conditionType, Status: metav1.ConditionTrue, Reason: conditionType, Message: message}
 	}
-	return condition{Condition: metav1.Condition{Type: conditionType, Status: metav1.ConditionFalse, Reason: "Not" + conditionType}}
+	return condition{Type: conditionType, Status: metav1.ConditionFalse, Reason: "Not" + conditionType}
 }
 
 func (r *Reconciler) setConditions(s *scope, all ...condition) {

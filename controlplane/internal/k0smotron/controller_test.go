@@ -38,7 +38,7 @@ func TestReconcile_ReleasesAMachineOnlyIfItsOwnHostIsCleaned(t *testing.T) {
 		"a stuck cleanup":     {spec: own, deletedFor: time.Hour, reason: cleanupOverdueReason},
 	} {
 		t.Run(name, func(t *testing.T) {
-			machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "m", Finalizers: []string{clusterv1.MachineFinalizer}}}
+			machine := &clusterv1.Machine{Namespace: "ns", Name: "m", Finalizers: []string{clusterv1.MachineFinalizer}}
 			machine.Spec.InfrastructureRef = clusterv1.ContractVersionedObjectReference{APIGroup: group, Kind: Kind, Name: "r"}
 			remote := &unstructured.Unstructured{}
 			manifest := `{apiVersion: ` + group + `/v1beta2, kind: RemoteMachine, metadata: {namespace: ns, name: r, finalizers: [a]}, spec: ` + tc.spec + `}`
@@ -47,7 +47,7 @@ func TestReconcile_ReleasesAMachineOnlyIfItsOwnHostIsCleaned(t *testing.T) {
 				remote.SetDeletionTimestamp(new(metav1.NewTime(time.Now().Add(-tc.deletedFor))))
 			}
 			crd := &apiextensionsv1.CustomResourceDefinition{
-				ObjectMeta: metav1.ObjectMeta{Name: "remotemachines." + group, Labels: map[string]string{"cluster.x-k8s.io/v1beta2": "v1beta2"}},
+				Name: "remotemachines." + group, Labels: map[string]string{"cluster.x-k8s.io/v1beta2": "v1beta2"},
 			}
 			c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(machine, remote, crd).WithStatusSubresource(machine).Build()
 			reconcile := func() (resourceVersion string) {

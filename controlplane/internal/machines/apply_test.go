@@ -63,7 +63,7 @@ func TestDropGuessedManager_KeepsTheEntriesThatTheCacheOmits(t *testing.T) {
 			return err
 		},
 	})
-	cached := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{ResourceVersion: "1", ManagedFields: []metav1.ManagedFieldsEntry{guessed}}}
+	cached := &clusterv1.Machine{ResourceVersion: "1", ManagedFields: []metav1.ManagedFieldsEntry{guessed}}
 	require.NoError(t, (&Writer{Client: c, APIReader: c}).dropGuessedManager(t.Context(), cached))
 	assert.JSONEq(t, `{"metadata":{"resourceVersion":"1","managedFields":[{"manager":"other"}]}}`, patched)
 }

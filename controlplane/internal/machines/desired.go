@@ -56,16 +56,14 @@ type Creation struct {
 func (d *Desired) Machine(machine *clusterv1.Machine) *clusterv1.Machine {
 	template := d.ControlPlane.Spec.MachineTemplate
 	desired := &clusterv1.Machine{
-		TypeMeta: metav1.TypeMeta{APIVersion: clusterv1.GroupVersion.String(), Kind: "Machine"},
-		ObjectMeta: metav1.ObjectMeta{
-			Name:      machine.Name,
-			Namespace: d.ControlPlane.Namespace,
-			// With the UID set, the apply fails instead of recreating a Machine that was deleted.
-			UID:             machine.UID,
-			Labels:          d.machineLabels(),
-			Annotations:     d.Annotations(machine),
-			OwnerReferences: []metav1.OwnerReference{clustersecret.Reference(d.ControlPlane), clustersecret.ClusterReference(d.Cluster)},
-		},
+		APIVersion: clusterv1.GroupVersion.String(), Kind: "Machine",
+		Name:      machine.Name,
+		Namespace: d.ControlPlane.Namespace,
+		// With the UID set, the apply fails instead of recreating a Machine that was deleted.
+		UID:             machine.UID,
+		Labels:          d.machineLabels(),
+		Annotations:     d.Annotations(machine),
+		OwnerReferences: []metav1.OwnerReference{clustersecret.Reference(d.ControlPlane), clustersecret.ClusterReference(d.Cluster)},
 		Spec: clusterv1.MachineSpec{
 			ClusterName:       d.Cluster.Name,
 			Version:           machine.Spec.Version,

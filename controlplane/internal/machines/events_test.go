@@ -59,8 +59,8 @@ func TestIgnoreWorkerUpdates_Clusters(t *testing.T) {
 		"the spec":                    {func(c *clusterv1.Cluster) { c.Spec.Paused = new(true) }, true},
 		"an annotation":               {func(c *clusterv1.Cluster) { c.Annotations = map[string]string{"a": "b"} }, true},
 	} {
-		before := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{ResourceVersion: "1"}}
-		after := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{ResourceVersion: "2"}}
+		before := &clusterv1.Cluster{ResourceVersion: "1"}
+		after := &clusterv1.Cluster{ResourceVersion: "2"}
 		tc.change(after)
 		unchanged := after.DeepCopy()
 		assert.Equal(t, tc.passes, IgnoreWorkerUpdates().Update(event.UpdateEvent{ObjectOld: before, ObjectNew: after}), name)

@@ -28,10 +28,10 @@ var testTime = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 // newDesired returns an initialized control plane with the given number of healthy servers, named m0, m1 and so on, oldest first.
 func newDesired(servers int) *Desired {
 	g := &Group{
-		Cluster: &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "c1"}},
+		Cluster: &clusterv1.Cluster{Namespace: "ns", Name: "c1"},
 		ControlPlane: &controlplanev1.KThreesControlPlane{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "cp", UID: "cp-uid"},
-			Spec:       controlplanev1.KThreesControlPlaneSpec{Version: testVersion},
+			Namespace: "ns", Name: "cp", UID: "cp-uid",
+			Spec: controlplanev1.KThreesControlPlaneSpec{Version: testVersion},
 		},
 		Machines: collections.New(),
 		Configs:  map[string]*bootstrapv1.KThreesConfig{},
@@ -50,11 +50,9 @@ func newDesired(servers int) *Desired {
 // addServer adds a healthy server with its Machine, KThreesConfig, Node and etcd member.
 func addServer(d *Desired, name string) *clusterv1.Machine {
 	machine := &clusterv1.Machine{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: "ns", Name: name,
-			CreationTimestamp: metav1.NewTime(testTime.Add(time.Duration(len(d.Machines)) * time.Minute)),
-			Annotations:       map[string]string{controlplanev1.PreTerminateHookAnnotation: ""},
-		},
+		Namespace: "ns", Name: name,
+		CreationTimestamp: metav1.NewTime(testTime.Add(time.Duration(len(d.Machines)) * time.Minute)),
+		Annotations:       map[string]string{controlplanev1.PreTerminateHookAnnotation: ""},
 		Spec: clusterv1.MachineSpec{
 			ClusterName: "c1", Version: testVersion,
 			Bootstrap:         clusterv1.Bootstrap{DataSecretName: &name},
@@ -63,9 +61,9 @@ func addServer(d *Desired, name string) *clusterv1.Machine {
 		Status: clusterv1.MachineStatus{NodeRef: clusterv1.MachineNodeReference{Name: name}},
 	}
 	d.Machines.Insert(machine)
-	d.Configs[name] = &bootstrapv1.KThreesConfig{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: name}}
+	d.Configs[name] = &bootstrapv1.KThreesConfig{Namespace: "ns", Name: name}
 	d.Etcd.Nodes[name] = &corev1.Node{
-		ObjectMeta: metav1.ObjectMeta{Name: name, Annotations: map[string]string{k3s.EtcdNodeNameAnnotation: memberName(name)}},
+		Name: name, Annotations: map[string]string{k3s.EtcdNodeNameAnnotation: memberName(name)},
 		Status: corev1.NodeStatus{Conditions: []corev1.NodeCondition{
 			{Type: corev1.NodeReady, Status: corev1.ConditionTrue},
 			{Type: k3s.EtcdIsVoterCondition, Status: corev1.ConditionTrue, LastHeartbeatTime: metav1.NewTime(testTime)},

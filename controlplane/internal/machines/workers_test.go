@@ -19,13 +19,13 @@ import (
 func TestStaleWorkerNodes_AreNodesWhoseMachineWasDeleted(t *testing.T) {
 	g := newDesired(1).Group
 	c := newClient(t, &clusterv1.Machine{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "existing", Labels: map[string]string{clusterv1.ClusterNameLabel: "c1"}},
+		Namespace: "ns", Name: "existing", Labels: map[string]string{clusterv1.ClusterNameLabel: "c1"},
 	})
 	var nodes []corev1.Node
 	for name, machine := range map[string]string{"stale": "deleted", "running": "existing", "unmanaged": ""} {
-		nodes = append(nodes, corev1.Node{ObjectMeta: metav1.ObjectMeta{
+		nodes = append(nodes, corev1.Node{
 			Name: name, CreationTimestamp: metav1.NewTime(testTime), Annotations: map[string]string{clusterv1.MachineAnnotation: machine},
-		}})
+		})
 	}
 	stale, err := g.StaleWorkerNodes(t.Context(), c, nodes)
 	require.NoError(t, err)

@@ -6,7 +6,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/collections"
 
@@ -73,9 +72,9 @@ func TestPhaseToPlan_FollowsAChangedRequest(t *testing.T) {
 			group := &machines.Group{ControlPlane: &controlplanev1.KThreesControlPlane{}, Machines: collections.New()}
 			group.ControlPlane.Spec.Restore = controlplanev1.RestoreSpec{Snapshot: "s1", DiscardCurrentData: new(!tc.withdrawn)}
 			if !tc.serversDeleted {
-				group.Machines.Insert(&clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Name: "m0"}}, &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Name: "mr"}})
+				group.Machines.Insert(&clusterv1.Machine{Name: "m0"}, &clusterv1.Machine{Name: "mr"})
 			}
-			in := &Input{State: State{Group: group, Facts: Facts{EndpointResponds: tc.responds}, Record: decodeRecord(t, tc.record)}}
+			in := &Input{Group: group, EndpointResponds: tc.responds, Record: decodeRecord(t, tc.record)}
 			if tc.newer {
 				in.Requested = &group.ControlPlane.Spec.Restore
 			}

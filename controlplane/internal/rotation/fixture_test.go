@@ -47,7 +47,7 @@ type change func(*Input)
 // inputIn returns the input for three healthy servers, named a, b and c, whose rotation has just entered a phase.
 func inputIn(phase controlplanev1.TokenRotationPhase, changes ...change) Input {
 	record := recordIn(phase)
-	secrets := &Secrets{Secret: token.Secret{Current: previous}, History: map[string]token.Token{previous.Hash(): *previous, next.Hash(): *next}}
+	secrets := &Secrets{Current: previous, History: map[string]token.Token{previous.Hash(): *previous, next.Hash(): *next}}
 	switch {
 	case record.Exclusive():
 		secrets.Next = next
@@ -55,7 +55,7 @@ func inputIn(phase controlplanev1.TokenRotationPhase, changes ...change) Input {
 		secrets.Current = next
 	}
 	in := Input{
-		Request:  Request{Now: now, Enabled: true, After: now.Add(-time.Hour), Cluster: "c1", ClusterCreatedAt: created, Record: record, Secrets: secrets},
+		Now: now, Enabled: true, After: now.Add(-time.Hour), Cluster: "c1", ClusterCreatedAt: created, Record: record, Secrets: secrets,
 		Results:  Results{},
 		Verified: !record.Exclusive(), Snapshot: func(string) *refusal.Error { return nil }, MayRestart: func(string) *refusal.Error { return nil },
 	}
@@ -108,11 +108,11 @@ func result(r Result, steps ...string) change {
 }
 
 func succeeded(steps ...string) change {
-	return result(Result{Status: nodetask.Status{State: nodetask.Succeeded}}, steps...)
+	return result(Result{State: nodetask.Succeeded}, steps...)
 }
 
 func failedWith(reason string, steps ...string) change {
-	return result(Result{Status: nodetask.Status{State: nodetask.Failed, Reason: reason, Message: "the script's message"}}, steps...)
+	return result(Result{State: nodetask.Failed, Reason: reason, Message: "the script's message"}, steps...)
 }
 
 var staged = succeeded("stage/a", "stage/b", "stage/c")

@@ -123,7 +123,7 @@ func (p *planner) planRestart(server Server) {
 	case result.State == nodetask.Failed:
 		p.fail(server, result)
 	case result.State == nodetask.Succeeded && p.Now.Sub(result.At) > maxErrorDelay:
-		p.fail(server, Result{Status: nodetask.Status{Message: "K3s restarted, but does not use the new tokens. Check its configuration"}})
+		p.fail(server, Result{Message: "K3s restarted, but does not use the new tokens. Check its configuration"})
 	case result.State == nodetask.Succeeded:
 		p.wait("Waiting for Machine %s to accept the new tokens", server.Name)
 	default:

@@ -6,14 +6,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/pkg/certs"
-	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
@@ -22,11 +20,12 @@ import (
 func newSyncInput(t *testing.T, record Record, current, uncommitted *token.Token) SyncInput {
 	t.Helper()
 	c := fake.NewClientBuilder().Build()
-	in := SyncInput{Record: record, ServerCA: certs.KeyPair{Key: []byte("key")}, Keeper: clustersecret.Keeper{
+	in := SyncInput{
+		Record: record, ServerCA: certs.KeyPair{Key: []byte("key")},
 		Client: c, APIReader: c, Initialized: true,
-		Cluster:      &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "c1"}},
-		ControlPlane: &controlplanev1.KThreesControlPlane{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "cp", UID: "uid"}},
-	}}
+		Cluster:      &clusterv1.Cluster{Namespace: "ns", Name: "c1"},
+		ControlPlane: &controlplanev1.KThreesControlPlane{Namespace: "ns", Name: "cp", UID: "uid"},
+	}
 	for _, kept := range []*token.Token{older, next, previous} {
 		require.NoError(t, token.KeepForSnapshots(t.Context(), in.Keeper, kept))
 	}
@@ -109,7 +108,7 @@ func TestSync_BypassesTheCacheOnlyDuringARotation(t *testing.T) {
 
 func TestSync_LeavesTheSecretOfAUserUnchanged(t *testing.T) {
 	in := newSyncInput(t, recordIn(restarting), nil, nil)
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "c1-token"}, Data: map[string][]byte{"value": []byte(older.Server)}}
+	secret := &corev1.Secret{Namespace: "ns", Name: "c1-token", Data: map[string][]byte{"value": []byte(older.Server)}}
 	require.NoError(t, in.Client.Create(t.Context(), secret))
 	secrets := Sync(t.Context(), in)
 	require.NoError(t, secrets.Err)

@@ -28,6 +28,6 @@ func TestResults_CountErrorsUntilTheHostHasTheTask(t *testing.T) {
 	for state, want := range map[nodetask.State]int{nodetask.Pending: 2, nodetask.Running: 0} {
 		results := Results{"step": {Err: errDown, Errors: 2}}
 		results.Run(t.Context(), taskCluster{state: state}, []Step{{ID: "step", Task: &nodetask.Task{}}}, now)
-		assert.Equal(t, Result{Status: nodetask.Status{State: state}, Errors: want, At: now}, results["step"])
+		assert.Equal(t, Result{State: state, Errors: want, At: now}, results["step"])
 	}
 }

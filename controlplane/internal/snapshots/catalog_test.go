@@ -32,10 +32,10 @@ var testTime = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 func newCatalog(known ...snapshot.Snapshot) *Catalog {
 	return &Catalog{
 		Group: &machines.Group{
-			Cluster: &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "c1"}},
+			Cluster: &clusterv1.Cluster{Namespace: "ns", Name: "c1"},
 			ControlPlane: &controlplanev1.KThreesControlPlane{
-				ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "cp"},
-				Spec:       controlplanev1.KThreesControlPlaneSpec{Version: testVersion},
+				Namespace: "ns", Name: "cp",
+				Spec: controlplanev1.KThreesControlPlaneSpec{Version: testVersion},
 			},
 			Machines: collections.New(),
 		},

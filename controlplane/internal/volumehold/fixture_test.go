@@ -50,7 +50,7 @@ func newFixture(t *testing.T) *fixture {
 	f.cluster.Finalizers = []string{clusterv1.ClusterFinalizer}
 	name := f.cluster.Namespace
 	f.node = &corev1.Node{
-		ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: corev1.NodeSpec{ProviderID: "test://" + name},
+		Name: name, Spec: corev1.NodeSpec{ProviderID: "test://" + name},
 		Status: corev1.NodeStatus{Conditions: []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}},
 	}
 	f.machine = envtest.Machine(f.cluster, "w")
@@ -78,7 +78,7 @@ func (f *fixture) LocalVolumes(ctx context.Context) ([]localvolume.Volume, error
 // bindVolume creates a volume with the reclaim policy Retain.
 func (f *fixture) bindVolume() {
 	f.Helper()
-	f.volume = &corev1.PersistentVolume{ObjectMeta: metav1.ObjectMeta{GenerateName: "pvc-"}, Spec: corev1.PersistentVolumeSpec{
+	f.volume = &corev1.PersistentVolume{GenerateName: "pvc-", Spec: corev1.PersistentVolumeSpec{
 		AccessModes:            []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce},
 		Capacity:               corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("1Mi")},
 		ClaimRef:               &corev1.ObjectReference{Namespace: "shop", Name: "orders"},

@@ -85,8 +85,8 @@ func (t *remoteToken) setExpiry(ctx context.Context, machine *clusterv1.Machine,
 	expiration := expires.UTC().Format(time.RFC3339)
 	if t.secret == nil {
 		return t.client.Create(ctx, &corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{Namespace: t.key().Namespace, Name: t.key().Name},
-			Type:       bootstrapapi.SecretTypeBootstrapToken,
+			Namespace: t.key().Namespace, Name: t.key().Name,
+			Type: bootstrapapi.SecretTypeBootstrapToken,
 			Data: map[string][]byte{
 				bootstrapapi.BootstrapTokenIDKey:               []byte(t.token.ID),
 				bootstrapapi.BootstrapTokenSecretKey:           []byte(t.token.Secret),

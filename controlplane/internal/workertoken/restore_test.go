@@ -32,7 +32,7 @@ func (f *fixture) reportNode(reason string) {
 }
 
 func (f *fixture) createNode(providerID string) *corev1.Node {
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: f.machine.Namespace}, Spec: corev1.NodeSpec{ProviderID: providerID}}
+	node := &corev1.Node{Name: f.machine.Namespace, Spec: corev1.NodeSpec{ProviderID: providerID}}
 	env.Create(f, node)
 	return node
 }

@@ -57,7 +57,7 @@ func secretToMachine(_ context.Context, secret client.Object) []ctrl.Request {
 	if !found {
 		return nil
 	}
-	return []ctrl.Request{{NamespacedName: client.ObjectKey{Namespace: secret.GetNamespace(), Name: name}}}
+	return []ctrl.Request{{Namespace: secret.GetNamespace(), Name: name}}
 }
 
 // configChanged reports whether a KThreesConfig requests a token before or after an update.

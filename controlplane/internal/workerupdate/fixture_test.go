@@ -67,12 +67,12 @@ func newFixture(t *testing.T) *fixture {
 	f.controlPlane.Spec.Version, f.machine.Spec.Version = newVersion, oldVersion
 	f.machine.Labels[clusterv1.MachineDeploymentNameLabel], f.machine.Labels[clusterv1.MachineDeploymentUniqueLabel] = "md", "hash"
 	f.deployment = &clusterv1.MachineDeployment{
-		ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: "md"},
+		Namespace: f.cluster.Namespace, Name: "md",
 		Spec: clusterv1.MachineDeploymentSpec{
 			ClusterName: "c", Selector: metav1.LabelSelector{MatchLabels: f.machine.Labels}, Template: clusterv1.MachineTemplateSpec{Spec: f.machine.Spec},
 		},
 	}
-	f.config, f.node = envtest.Config(f.machine), &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: f.cluster.Namespace}}
+	f.config, f.node = envtest.Config(f.machine), &corev1.Node{Name: f.cluster.Namespace}
 	env.Create(t, f.cluster, f.controlPlane, f.deployment, f.machine, f.config, f.node)
 	f.updateStatus(f.controlPlane, func() { f.controlPlane.Status.Version = newVersion })
 	f.updateStatus(f.machine, func() { f.machine.Status.NodeRef.Name = f.node.Name })
@@ -115,7 +115,7 @@ func (f *fixture) setNodeVersion(version string) {
 }
 
 func readyNode(version string) *corev1.Node {
-	return &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "n"}, Status: corev1.NodeStatus{
+	return &corev1.Node{Name: "n", Status: corev1.NodeStatus{
 		NodeInfo:   corev1.NodeSystemInfo{KubeletVersion: version},
 		Conditions: []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}},
 	}}

@@ -64,14 +64,12 @@ func CreatePlaceholder(ctx context.Context, c Cluster, member *k3s.Member) (crea
 // control plane label, because the operator caches only Nodes with that label.
 func PlaceholderNode(member *k3s.Member) *corev1.Node {
 	return &corev1.Node{
-		ObjectMeta: metav1.ObjectMeta{
-			Name:   "orphan-" + member.Name,
-			Labels: map[string]string{k3s.ControlPlaneLabel: "true", k3s.EtcdLabel: "true", controlplanev1.PlaceholderNodeLabel: ""},
-			Annotations: map[string]string{
-				k3s.EtcdNodeNameAnnotation:    member.Name,
-				k3s.EtcdNodeAddressAnnotation: etcd.PeerHost(member),
-				k3s.EtcdRemoveAnnotation:      "true",
-			},
+		Name:   "orphan-" + member.Name,
+		Labels: map[string]string{k3s.ControlPlaneLabel: "true", k3s.EtcdLabel: "true", controlplanev1.PlaceholderNodeLabel: ""},
+		Annotations: map[string]string{
+			k3s.EtcdNodeNameAnnotation:    member.Name,
+			k3s.EtcdNodeAddressAnnotation: etcd.PeerHost(member),
+			k3s.EtcdRemoveAnnotation:      "true",
 		},
 		Spec: corev1.NodeSpec{
 			Unschedulable: true,

@@ -7,7 +7,6 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -21,7 +20,7 @@ func readNode(t *testing.T, c client.Client) *corev1.Node {
 }
 
 func newNode(annotations map[string]string) *corev1.Node {
-	return &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "m0", Annotations: annotations}}
+	return &corev1.Node{Name: "m0", Annotations: annotations}
 }
 
 func TestRequestRemoval_AddsTheMemberNameOnlyIfTheNodeLacksIt(t *testing.T) {

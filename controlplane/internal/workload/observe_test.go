@@ -11,7 +11,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/capk3s/capk3s/internal/initialization"
@@ -99,7 +98,7 @@ func TestObserve_SendsOnlyTheRequestsThatTheQueryNeeds(t *testing.T) {
 	ca := authority.New(t, nil, authority.ECDSA(t), time.Now().Add(time.Hour))
 	fingerprint, err := certs.Fingerprint(ca.Cert)
 	require.NoError(t, err)
-	node, members := corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "m0"}}, []k3s.Member{{Name: "m0-64d24546"}}
+	node, members := corev1.Node{Name: "m0"}, []k3s.Member{{Name: "m0-64d24546"}}
 	unreachable := func(o *Observation) { *o = Observation{NodesErr: errInjected, MembersErr: errInjected} }
 	for name, tc := range map[string]struct {
 		query    Query
@@ -191,7 +190,7 @@ func TestObserve_DetectsThePreviousServersDuringARestore(t *testing.T) {
 }
 
 func TestObserve_SeparatesThePlaceholderFromServerNodes(t *testing.T) {
-	placeholder, node := PlaceholderNode(&k3s.Member{Name: "orphan-0"}), corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "m0"}}
+	placeholder, node := PlaceholderNode(&k3s.Member{Name: "orphan-0"}), corev1.Node{Name: "m0"}
 	o := Observe(t.Context(), &stubCluster{nodes: []corev1.Node{*placeholder, node}}, Query{Phase: initialization.Served})
 	assert.Equal(t, placeholder, o.Placeholder)
 	assert.Equal(t, map[string]*corev1.Node{"m0": &node}, o.Nodes)

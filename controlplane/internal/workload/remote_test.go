@@ -25,7 +25,7 @@ func newRemote(t *testing.T, objects ...client.Object) (*Remote, client.Client) 
 	scheme := runtime.NewScheme()
 	require.NoError(t, corev1.AddToScheme(scheme))
 	c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).Build()
-	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "c1"}}
+	cluster := &clusterv1.Cluster{Namespace: "ns", Name: "c1"}
 	return &Remote{Cluster: cluster, Cache: clustercache.NewFakeClusterCache(c, client.ObjectKeyFromObject(cluster))}, c
 }
 

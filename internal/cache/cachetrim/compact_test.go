@@ -9,10 +9,10 @@ import (
 )
 
 func TestCompact_KeepsTheValueAndDropsSpareCapacity(t *testing.T) {
-	machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{
+	machine := &clusterv1.Machine{
 		Namespace: "ns", Labels: map[string]string{"a": "b"}, Annotations: map[string]string{"c": ""},
 		OwnerReferences: []metav1.OwnerReference{{APIVersion: "v1", Kind: "Owner", Name: "o", UID: "1", Controller: new(true)}},
-	}}
+	}
 	machine.Status.Conditions = append(make([]metav1.Condition, 0, 8),
 		metav1.Condition{Type: "Ready", Status: metav1.ConditionFalse, Reason: "Booting", Message: "Waiting", ObservedGeneration: 2})
 	want := machine.DeepCopy()

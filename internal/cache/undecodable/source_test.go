@@ -40,8 +40,8 @@ func TestList_OmitsOnlyTheUndecodableObject(t *testing.T) {
 	list, err := sourceOf(response).list(t.Context(), metav1.ListOptions{})
 	require.NoError(t, err)
 	assert.Equal(t, &metainternalversion.List{
-		ListMeta: metav1.ListMeta{Continue: "next", ResourceVersion: "7"},
-		Items:    []runtime.Object{&controlplanev1.KThreesControlPlane{ObjectMeta: metav1.ObjectMeta{Name: "valid"}}},
+		Continue: "next", ResourceVersion: "7",
+		Items: []runtime.Object{&controlplanev1.KThreesControlPlane{Name: "valid"}},
 	}, list)
 }
 

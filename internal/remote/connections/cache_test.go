@@ -12,7 +12,6 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -162,8 +161,8 @@ func TestCache_ReconnectsWhenTheClusterUIDChanges(t *testing.T) {
 
 func TestCache_UsesTheInClusterAddressOnlyForItsOwnCluster(t *testing.T) {
 	pod := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace(t), Name: "operator"},
-		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "manager", Image: "image"}}},
+		Namespace: env.Namespace(t), Name: "operator",
+		Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "manager", Image: "image"}}},
 	}
 	env.Create(t, pod)
 	t.Setenv("POD_NAMESPACE", pod.Namespace)
@@ -204,10 +203,8 @@ func TestClient_CachesTrimmedServerNodesWithoutDiscovery(t *testing.T) {
 	nodes := &corev1.NodeList{}
 	require.NoError(t, c.List(t.Context(), nodes, client.HasLabels{k3s.ControlPlaneLabel}))
 	require.Equal(t, []corev1.Node{{
-		ObjectMeta: metav1.ObjectMeta{
-			Name: "server", UID: server.UID, ResourceVersion: server.ResourceVersion, CreationTimestamp: server.CreationTimestamp,
-			Labels: server.Labels, Annotations: map[string]string{k3s.EtcdNodeNameAnnotation: "member"},
-		},
+		Name: "server", UID: server.UID, ResourceVersion: server.ResourceVersion, CreationTimestamp: server.CreationTimestamp,
+		Labels: server.Labels, Annotations: map[string]string{k3s.EtcdNodeNameAnnotation: "member"},
 		Spec: corev1.NodeSpec{ProviderID: "test://server"},
 		Status: corev1.NodeStatus{
 			Addresses: server.Status.Addresses, Conditions: server.Status.Conditions[:2], NodeInfo: corev1.NodeSystemInfo{KubeletVersion: "v1.36.0+k3s1"},

@@ -121,10 +121,8 @@ type cachedNodeFields struct {
 // would erase the other fields. A merge patch between two copies is safe.
 func (f *cachedNodeFields) node() *corev1.Node {
 	trimmed := &corev1.Node{
-		ObjectMeta: metav1.ObjectMeta{
-			Name: f.Metadata.Name, UID: f.Metadata.UID, ResourceVersion: f.Metadata.ResourceVersion, Labels: f.Metadata.Labels,
-			CreationTimestamp: f.Metadata.CreationTimestamp, DeletionTimestamp: f.Metadata.DeletionTimestamp,
-		},
+		Name: f.Metadata.Name, UID: f.Metadata.UID, ResourceVersion: f.Metadata.ResourceVersion, Labels: f.Metadata.Labels,
+		CreationTimestamp: f.Metadata.CreationTimestamp, DeletionTimestamp: f.Metadata.DeletionTimestamp,
 		Spec: corev1.NodeSpec{ProviderID: f.Spec.ProviderID},
 		Status: corev1.NodeStatus{
 			Addresses: f.Status.Addresses,

@@ -16,7 +16,6 @@ import (
 	"github.com/go-logr/logr"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
@@ -186,13 +185,13 @@ func createCluster(t testing.TB, key client.ObjectKey, kubeconfig []byte, labels
 }
 
 func kubeconfigSecret(key client.ObjectKey, kubeconfig []byte) *corev1.Secret {
-	return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name + "-kubeconfig"}, Data: map[string][]byte{"value": kubeconfig}}
+	return &corev1.Secret{Namespace: key.Namespace, Name: key.Name + "-kubeconfig", Data: map[string][]byte{"value": kubeconfig}}
 }
 
 // createServer creates the Node of a server until the test ends.
 func createServer(t testing.TB, name string, change ...func(*corev1.Node)) *corev1.Node {
 	t.Helper()
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{k3s.ControlPlaneLabel: "true"}}}
+	node := &corev1.Node{Name: name, Labels: map[string]string{k3s.ControlPlaneLabel: "true"}}
 	for _, f := range change {
 		f(node)
 	}

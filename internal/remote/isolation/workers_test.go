@@ -12,7 +12,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/event"
@@ -38,7 +37,7 @@ func startedAfter(t *testing.T, work func(context.Context)) (count int64) {
 		require.NoError(t, err)
 		require.NoError(t, c.Watch(source.Func(func(_ context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
 			for i := range 300 {
-				queue.Add(reconcile.Request{NamespacedName: types.NamespacedName{Name: fmt.Sprint(i)}})
+				queue.Add(reconcile.Request{Name: fmt.Sprint(i)})
 			}
 			return nil
 		})))
@@ -96,7 +95,7 @@ func TestSpecChangesFirst_RaisesThePriorityForOneReconcile(t *testing.T) {
 		for generation, name := range []string{"status changed", "spec changed"} {
 			before, after := &metav1.PartialObjectMetadata{}, &metav1.PartialObjectMetadata{}
 			after.Name, after.Generation = name, int64(generation)
-			q.Add(reconcile.Request{NamespacedName: types.NamespacedName{Name: name}})
+			q.Add(reconcile.Request{Name: name})
 			SpecChangesFirst().Update(t.Context(), event.UpdateEvent{ObjectOld: before, ObjectNew: after}, q)
 		}
 		synctest.Wait()
@@ -111,11 +110,11 @@ func TestSpecChangesFirst_DoesNotStarveOtherRequests(t *testing.T) {
 		options, _ := Workers(logr.Discard(), controller.Options{}, nil)
 		q, changes := options.NewQueue("", nil).(*queue), SpecChangesFirst()
 		defer q.ShutDown()
-		q.Add(reconcile.Request{NamespacedName: types.NamespacedName{Name: "waiting"}})
-		edited := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Name: "edited", Generation: 1}}
+		q.Add(reconcile.Request{Name: "waiting"})
+		edited := &metav1.PartialObjectMetadata{Name: "edited", Generation: 1}
 		var reconciled []string
 		for range 20 {
-			q.Add(reconcile.Request{NamespacedName: types.NamespacedName{Name: edited.Name}})
+			q.Add(reconcile.Request{Name: edited.Name})
 			changes.Update(t.Context(), event.UpdateEvent{ObjectOld: &metav1.PartialObjectMetadata{}, ObjectNew: edited}, q)
 			synctest.Wait()
 			request, _, _ := q.GetWithPriority()

@@ -7,7 +7,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/collections"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
@@ -37,7 +36,7 @@ func TestCheck(t *testing.T) {
 	const conflict = "serverConfig.disableNetworkPolicy (disable-network-policy) differs from the value on Machine m"
 	pods := clusternetwork.Network{ClusterCidr: []string{"10.244.0.0/16"}}
 	reader := fake.NewClientBuilder().WithObjects(&corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "policy"}, Data: map[string][]byte{"k": []byte("disable-network-policy: true")},
+		Namespace: "ns", Name: "policy", Data: map[string][]byte{"k": []byte("disable-network-policy: true")},
 	}).Build()
 	for name, tc := range map[string]struct {
 		spec               string
@@ -108,7 +107,7 @@ func TestCheck_RefusesARemovedFlagUnlessAServerRunsThatVersionWithIt(t *testing.
 		machine, node string
 		errors        int
 	}{{before, before, 1}, {after, before, 1}, {before, after, 1}, {after, after, 0}} {
-		machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Name: "m"}, Spec: clusterv1.MachineSpec{Version: tc.machine, ProviderID: "a"}}
+		machine := &clusterv1.Machine{Name: "m", Spec: clusterv1.MachineSpec{Version: tc.machine, ProviderID: "a"}}
 		machine.Status.NodeInfo = &corev1.NodeSystemInfo{KubeletVersion: tc.node}
 		servers := JoinedServers(collections.FromMachines(machine), map[string]*bootstrapv1.KThreesConfig{"m": {Spec: *spec}})
 

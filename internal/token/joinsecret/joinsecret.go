@@ -65,9 +65,7 @@ func Generate(machine *clusterv1.Machine) (*corev1.Secret, error) {
 		return nil, fmt.Errorf("generating a bootstrap token: %w", err)
 	}
 	secret := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: machine.Namespace, Name: Name(machine.Name), Labels: map[string]string{bootstrapv1.JoinSecretLabel: ""},
-		},
+		Namespace: machine.Namespace, Name: Name(machine.Name), Labels: map[string]string{bootstrapv1.JoinSecretLabel: ""},
 		Type:      clusterv1.ClusterSecretType,
 		Immutable: new(true),
 		Data:      map[string][]byte{Key: []byte(token)},

@@ -7,7 +7,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
@@ -30,7 +29,7 @@ func TestRead_AcceptsOnlyTheMachinesOwnSecret(t *testing.T) {
 		"malformed token":   {func(s *corev1.Secret) { s.Data[Key] = []byte("a.b") }, errForeign, errForeign},
 	} {
 		t.Run(name, func(t *testing.T) {
-			machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Name: "w", UID: "new"}, Spec: clusterv1.MachineSpec{ClusterName: "c"}}
+			machine := &clusterv1.Machine{Name: "w", UID: "new", Spec: clusterv1.MachineSpec{ClusterName: "c"}}
 			secret, err := Generate(machine)
 			require.NoError(t, err)
 			generated := secret.DeepCopy()

@@ -102,7 +102,7 @@ func (i *installation) List(_ context.Context, list client.ObjectList, _ ...clie
 			}
 		case *metav1.PartialObjectMetadataList:
 			if names := []string{"cluster-api", "bootstrap-k3s", "control-plane-k3s", "infrastructure-k3s"}; p.listed && n < len(names) {
-				list.Items = append(list.Items, metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: p.lease.Namespace, Name: names[n]}})
+				list.Items = append(list.Items, metav1.PartialObjectMetadata{Namespace: p.lease.Namespace, Name: names[n]})
 			}
 		}
 	}

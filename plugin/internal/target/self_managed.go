@@ -43,6 +43,6 @@ func (s *Scope) BackupCommand(ctx context.Context) (command string, managesItsel
 }
 
 func (s *Scope) hasSSHKeyFromUp(ctx context.Context) bool {
-	secret := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"}}
+	secret := &metav1.PartialObjectMetadata{APIVersion: "v1", Kind: "Secret"}
 	return s.Client.Get(ctx, client.ObjectKey{Namespace: s.Cluster.Namespace, Name: SSHKeySecretName(s.Cluster.Name)}, secret) == nil
 }

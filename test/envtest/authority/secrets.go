@@ -6,7 +6,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/util/keyutil"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -30,12 +29,10 @@ func SharedRootSecrets(t testing.TB, namespace, cluster string, rootCreated, cas
 		key, err := keyutil.MarshalPrivateKeyToPEM(ca.signer)
 		require.NoError(t, err)
 		secret := &corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{
-				Namespace: namespace, Name: cluster + "-" + suffix,
-				Labels: map[string]string{clusterv1.ClusterNameLabel: cluster, controlplanev1.ManagedLabel: ""},
-			},
-			Type: clusterv1.ClusterSecretType,
-			Data: map[string][]byte{"tls.crt": ca.Cert, "tls.key": key},
+			Namespace: namespace, Name: cluster + "-" + suffix,
+			Labels: map[string]string{clusterv1.ClusterNameLabel: cluster, controlplanev1.ManagedLabel: ""},
+			Type:   clusterv1.ClusterSecretType,
+			Data:   map[string][]byte{"tls.crt": ca.Cert, "tls.key": key},
 		}
 		if suffix == "sa" {
 			delete(secret.Data, "tls.crt")
@@ -52,7 +49,7 @@ func (ca *CA) Secrets(namespace, cluster string) (secrets []client.Object) {
 		if suffix == "sa" {
 			delete(data, "tls.crt")
 		}
-		secrets = append(secrets, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: cluster + "-" + suffix}, Data: data})
+		secrets = append(secrets, &corev1.Secret{Namespace: namespace, Name: cluster + "-" + suffix, Data: data})
 	}
 	return secrets
 }

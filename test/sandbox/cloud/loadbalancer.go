@@ -50,7 +50,7 @@ func (l *LoadBalancer) SetupWithManager(mgr ctrl.Manager) error {
 	l.frontends = map[client.ObjectKey]*frontend{}
 	serviceOf := func(_ context.Context, slice client.Object) []ctrl.Request {
 		name := slice.GetLabels()[discoveryv1.LabelServiceName]
-		return []ctrl.Request{{NamespacedName: client.ObjectKey{Namespace: slice.GetNamespace(), Name: name}}}
+		return []ctrl.Request{{Namespace: slice.GetNamespace(), Name: name}}
 	}
 	return ctrl.NewControllerManagedBy(mgr).For(&corev1.Service{}).
 		Watches(&discoveryv1.EndpointSlice{}, handler.EnqueueRequestsFromMapFunc(serviceOf)).

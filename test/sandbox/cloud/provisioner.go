@@ -8,7 +8,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -27,9 +26,7 @@ const (
 // DefaultStorageClass returns a default StorageClass for the [Provisioner].
 func DefaultStorageClass() *storagev1.StorageClass {
 	return &storagev1.StorageClass{
-		ObjectMeta: metav1.ObjectMeta{
-			Name: "standard", Annotations: map[string]string{"storageclass.kubernetes.io/is-default-class": "true"},
-		},
+		Name: "standard", Annotations: map[string]string{"storageclass.kubernetes.io/is-default-class": "true"},
 		Provisioner: provisionerName, AllowVolumeExpansion: new(true),
 	}
 }
@@ -79,7 +76,7 @@ func (p *Provisioner) provision(ctx context.Context, claim *corev1.PersistentVol
 	// A local volume must have a node affinity. This one selects every node, like that of a cloud's disk within its zone.
 	anyNode := corev1.NodeSelectorRequirement{Key: corev1.LabelHostname, Operator: corev1.NodeSelectorOpExists}
 	return client.IgnoreAlreadyExists(p.Client.Create(ctx, &corev1.PersistentVolume{
-		ObjectMeta: metav1.ObjectMeta{Name: name, Annotations: map[string]string{provisionedByAnnotation: provisionerName}},
+		Name: name, Annotations: map[string]string{provisionedByAnnotation: provisionerName},
 		Spec: corev1.PersistentVolumeSpec{
 			PersistentVolumeSource:        corev1.PersistentVolumeSource{Local: &corev1.LocalVolumeSource{Path: dir}},
 			Capacity:                      claim.Spec.Resources.Requests,

@@ -77,8 +77,8 @@ func (s *Scheduler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resul
 		return ctrl.Result{}, s.reportUnschedulable(ctx, pod, fmt.Sprintf(unschedulableMessage, obstacle))
 	}
 	return ctrl.Result{}, s.Client.SubResource("binding").Create(ctx, pod, &corev1.Binding{
-		ObjectMeta: metav1.ObjectMeta{Namespace: pod.Namespace, Name: pod.Name, UID: pod.UID},
-		Target:     corev1.ObjectReference{Kind: "Node", Name: s.NodeName},
+		Namespace: pod.Namespace, Name: pod.Name, UID: pod.UID,
+		Target: corev1.ObjectReference{Kind: "Node", Name: s.NodeName},
 	})
 }
 

@@ -71,7 +71,7 @@ func (r *Cluster) ofMachine(ctx context.Context, obj client.Object) []reconcile.
 	if err != nil || !cluster.Spec.InfrastructureRef.IsDefined() {
 		return nil // the cluster's own event comes later
 	}
-	return []reconcile.Request{{NamespacedName: client.ObjectKey{Namespace: obj.GetNamespace(), Name: cluster.Spec.InfrastructureRef.Name}}}
+	return []reconcile.Request{{Namespace: obj.GetNamespace(), Name: cluster.Spec.InfrastructureRef.Name}}
 }
 
 // Reconcile opens the endpoint and keeps its backends.

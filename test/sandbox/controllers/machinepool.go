@@ -203,14 +203,12 @@ func (r *MachinePool) resize(ctx context.Context, infra *infrav1.SandboxMachineP
 
 func (r *MachinePool) create(ctx context.Context, infra *infrav1.SandboxMachinePool, owner *clusterv1.MachinePool, data string, count int) error {
 	machine := infrav1.SandboxMachine{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: infra.Namespace, GenerateName: infra.Name + "-", Labels: labelsOf(owner),
-			Annotations: map[string]string{infrav1.DataAnnotation: data},
-			// Not its controller, which the Machine becomes.
-			OwnerReferences: []metav1.OwnerReference{{
-				APIVersion: infrav1.GroupVersion.String(), Kind: "SandboxMachinePool", Name: infra.Name, UID: infra.UID,
-			}},
-		},
+		Namespace: infra.Namespace, GenerateName: infra.Name + "-", Labels: labelsOf(owner),
+		Annotations: map[string]string{infrav1.DataAnnotation: data},
+		// Not its controller, which the Machine becomes.
+		OwnerReferences: []metav1.OwnerReference{{
+			APIVersion: infrav1.GroupVersion.String(), Kind: "SandboxMachinePool", Name: infra.Name, UID: infra.UID,
+		}},
 		Spec: infra.Spec.Template,
 	}
 	for range count {

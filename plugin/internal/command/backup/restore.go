@@ -123,7 +123,7 @@ func (b *backup) restore(ctx context.Context, m *target.Management, source objec
 	if err := b.compare(ctx, m, source, tokens); err != nil || b.missing() == 0 {
 		return err
 	}
-	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: b.Namespace}}
+	namespace := &corev1.Namespace{Name: b.Namespace}
 	// Ignore a Forbidden error. A user who is not allowed to create namespaces can still restore into an existing namespace.
 	if err := m.Create(ctx, namespace); err != nil && !apierrors.IsAlreadyExists(err) && !apierrors.IsForbidden(err) {
 		return fmt.Errorf("creating namespace %s: %w", b.Namespace, err)

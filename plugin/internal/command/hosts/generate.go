@@ -12,7 +12,6 @@ import (
 	"strings"
 
 	"golang.org/x/sync/errgroup"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -55,7 +54,7 @@ func (o options) generate(ctx context.Context, arguments []string, stdin io.Read
 	if err != nil {
 		return nil, err
 	}
-	result := &manifests{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "List"}}
+	result := &manifests{APIVersion: "v1", Kind: "List"}
 	if o.secret == "" {
 		if result.Items, err = o.newSecrets(ctx, hosts, stdin); err != nil {
 			return nil, err
@@ -158,9 +157,9 @@ func (o options) parseHost(ctx context.Context, config *sshConfig, argument stri
 		return h, fmt.Errorf("%s is a loopback or link-local address. Use an address that the operator can reach", spec.Address)
 	}
 	h.object = &infrav1.KThreesSSHHost{
-		TypeMeta:   metav1.TypeMeta{APIVersion: infrav1.GroupVersion.String(), Kind: infrav1.HostKind},
-		ObjectMeta: metav1.ObjectMeta{Namespace: o.namespace, Name: name},
-		Spec:       spec,
+		APIVersion: infrav1.GroupVersion.String(), Kind: infrav1.HostKind,
+		Namespace: o.namespace, Name: name,
+		Spec: spec,
 	}
 	return h, nil
 }

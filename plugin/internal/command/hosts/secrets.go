@@ -13,7 +13,6 @@ import (
 
 	"golang.org/x/crypto/ssh/knownhosts"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterctlv1 "sigs.k8s.io/cluster-api/cmd/clusterctl/api/v1alpha3"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -47,10 +46,10 @@ func (o options) newSecrets(ctx context.Context, hosts []host, stdin io.Reader) 
 			return nil, fmt.Errorf("%w. If a different file has it, use --known-hosts", err)
 		}
 		secret := &corev1.Secret{
-			TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"},
-			ObjectMeta: metav1.ObjectMeta{Namespace: o.namespace, Name: h.object.Spec.SecretName, Labels: map[string]string{clusterctlv1.ClusterctlMoveLabel: ""}},
-			Type:       infrav1.SecretType,
-			Data:       map[string][]byte{infrav1.PrivateKeyKey: key, infrav1.KnownHostsKey: trust.File()},
+			APIVersion: "v1", Kind: "Secret",
+			Namespace: o.namespace, Name: h.object.Spec.SecretName, Labels: map[string]string{clusterctlv1.ClusterctlMoveLabel: ""},
+			Type: infrav1.SecretType,
+			Data: map[string][]byte{infrav1.PrivateKeyKey: key, infrav1.KnownHostsKey: trust.File()},
 		}
 		if o.proxyURL != "" {
 			secret.Data[infrav1.ProxyURLKey] = []byte(o.proxyURL)

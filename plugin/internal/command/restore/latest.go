@@ -40,7 +40,7 @@ func (f *restoreFlags) sourceOf(ctx context.Context, s *target.Scope) (found sou
 	if err != nil {
 		return source{}, fmt.Errorf("reading the recorded snapshots: %w", err)
 	}
-	found = source{Snapshot: snapshot.Snapshot{Name: f.from}, request: f.from}
+	found = source{Name: f.from, request: f.from}
 	if f.from == controlplanev1.LatestSnapshot {
 		found, err = f.findLatest(ctx, s, known)
 	} else if recorded := snapshot.Find(known, f.from); recorded != nil {

@@ -23,16 +23,16 @@ func TestRolloutState_IsCompleteOnlyWhenAllMachinesAreNewAndAvailable(t *testing
 		conditions.Set(obj, metav1.Condition{Type: conditionType, Status: status, Reason: reason, Message: message})
 	}
 	machine := func(name string) clusterv1.Machine {
-		m := clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Name: name, CreationTimestamp: metav1.NewTime(now.Add(-time.Second))}}
+		m := clusterv1.Machine{Name: name, CreationTimestamp: metav1.NewTime(now.Add(-time.Second))}
 		set(&m, clusterv1.MachineAvailableCondition, yes, "", "")
 		set(&m, clusterv1.MachineUpToDateCondition, yes, "", "")
 		return m
 	}
 	// addSet adds a MachineSet that is an hour old. The first one controls the Machine.
 	addSet := func(r *rolloutState, revision string) *clusterv1.MachineSet {
-		r.sets = append(r.sets, clusterv1.MachineSet{ObjectMeta: metav1.ObjectMeta{
+		r.sets = append(r.sets, clusterv1.MachineSet{
 			UID: types.UID(revision), CreationTimestamp: metav1.NewTime(now.Add(-time.Hour)), Annotations: map[string]string{clusterv1.RevisionAnnotation: revision},
-		}})
+		})
 		r.machines[0].OwnerReferences = []metav1.OwnerReference{{UID: r.sets[0].UID, Controller: new(true)}}
 		return &r.sets[len(r.sets)-1]
 	}
@@ -102,7 +102,7 @@ func TestRolloutState_IsCompleteOnlyWhenAllMachinesAreNewAndAvailable(t *testing
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			cp := &controlPlane{ObjectMeta: metav1.ObjectMeta{Generation: 2}}
+			cp := &controlPlane{Generation: 2}
 			set(cp, clusterv1.RollingOutCondition, no, "", "")
 			state := &rolloutState{
 				object: cp, version: "v1", desired: 1, observedGeneration: 2,
