@@ -9,6 +9,7 @@ linters:
     - depguard
     - errcheck
     - govet
+    - lll
     - misspell
     - nolintlint
     - revive
@@ -150,6 +151,9 @@ linters:
     govet:
       enable:
         - nilness
+    lll:
+      line-length: 160
+      tab-width: 1
     nolintlint:
       require-explanation: true
       require-specific: true
@@ -179,6 +183,9 @@ linters:
       - path: _test\.go
         linters: [revive]
         text: exported
+      # A marker and a URL must each stay on one line.
+      - linters: [lll]
+        source: '^\s*//( ?\+kubebuilder:|go:)|https?://'
 
 issues:
   max-issues-per-linter: 0
