@@ -8,6 +8,8 @@ NESTED_MODULES := test/k3s test/velero test/capispecs test/monitoring test/fleet
 NESTED_TAGS := conformance,e2e
 # The build tags of the end-to-end tests, including the fleet test, which must run alone.
 FLEET_TAGS := e2e,fleet
+# The build tags that include every test of the root module.
+ROOT_TAGS := $(FLEET_TAGS),upgrade,docker
 # Test two packages at a time, because many start a kube-apiserver. go vet is off, because the lint target runs it.
 GO_TEST := go test -vet=off -p 2 -timeout 60m $(GO_TEST_FLAGS)
 
@@ -21,11 +23,20 @@ lint: lint-root lint-modules ## Run golangci-lint (including go vet) on every mo
 # lint-root: Lint the root module and the workflows.
 lint-root: $(GOLANGCI_LINT) $(ACTIONLINT)
 	$(ACTIONLINT) -shellcheck= -pyflakes= .github/workflows/*.yml
-	$(GOLANGCI_LINT) run --allow-serial-runners --build-tags $(FLEET_TAGS),upgrade,docker ./...
+	$(GOLANGCI_LINT) run --allow-serial-runners --build-tags $(ROOT_TAGS) ./...
 
 # lint-modules: Lint the other modules.
 lint-modules: $(GOLANGCI_LINT)
 	$(call each_module,$(GOLANGCI_LINT) run --allow-serial-runners --build-tags $(NESTED_TAGS) ./...)
+
+# The nested modules are left out, because go fix would have to analyze all their dependencies too.
+.PHONY: fix fix-check
+fix: $(GOLANGCI_LINT) ## Apply go fix to the root module, and format the result
+	go fix -tags $(ROOT_TAGS) ./...
+	$(GOLANGCI_LINT) fmt ./...
+
+fix-check: ## Fail if go fix would change the root module
+	go fix -diff -tags $(ROOT_TAGS) ./...
 
 # This target is in no tier, because it compiles all dependencies a second time.
 .PHONY: lint-darwin

@@ -7,18 +7,18 @@
 # EXTENDED=1 includes the tests that call tier.Extended.
 EXTENDED ?=
 
-VERIFY_STAGES := generate-check lint-root lint-modules
+VERIFY_STAGES := generate-check lint-root fix-check lint-modules
 TEST_STAGES := test-deps demo-binaries test-product+test-smoke
 EXTENDED_STAGES := test-repository+simulation test-integration test-e2e-core
 # The other end-to-end stages are subsets of test-e2e.
-ALL_STAGES := deps generate-check test-binaries pod-binaries lint test-product test-repository+simulation test-plain \
+ALL_STAGES := deps generate-check test-binaries pod-binaries lint fix-check test-product test-repository+simulation test-plain \
 	test-integration test-harness conformance test-e2e test-smoke-oldest test-upgrade test-fleet test-release $(if $(IS_ROOT),test-docker)
 
 # $(call stages,TARGETS): runs the targets in order, and prints the time of each.
 stages = @MAKE='$(MAKE)' hack/make/stages.sh $(1)
 
 .PHONY: verify test test-extended test-all
-verify: ## Check the generated files, and lint every module
+verify: ## Check the generated files, lint every module, and check that go fix changes nothing
 	+$(call stages,$(VERIFY_STAGES))
 
 test test-quick: export CAPK3S_REPRESENTATIVE := $(if $(filter-out 0,$(EXTENDED)),,1)
