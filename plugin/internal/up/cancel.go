@@ -260,7 +260,8 @@ func (c *canceled) Text(to io.Writer) error {
 	w := bufio.NewWriter(to)
 	fmt.Fprintf(w, "Canceled the recovery of cluster %s.\n", c.Cluster)
 	if len(c.Started) > 0 {
-		fmt.Fprintf(w, "K3s is starting with its previous data on %s. To check the cluster and back it up, run: clusterctl k3s up %s\n", strings.Join(c.Started, ", "), c.Cluster)
+		const starting = "K3s is starting with its previous data on %s. To check the cluster and back it up, run: clusterctl k3s up %s\n"
+		fmt.Fprintf(w, starting, strings.Join(c.Started, ", "), c.Cluster)
 	}
 	if len(c.Unreachable) > 0 {
 		fmt.Fprintf(w, "K3s may still be disabled on %s. When such a host is back, run there: sudo systemctl enable --now k3s (k3s-agent on a worker)\n",

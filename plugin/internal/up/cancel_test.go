@@ -35,7 +35,8 @@ func TestUp_CancelsARecoveryAfterEachStep(t *testing.T) {
 	h.Write(taskhost.DataDir+"/.hidden", "")
 	s.write("snapshot", s.snapshot(snapshotfile.Node(t, "pi1", "v1.36.6+k3s1", true)))
 	before, backups := s.stateOfHost(1), s.backups()
-	for _, step := range []string{"Wrote the cluster's keys", "Stopping K3s", "Setting the previous", "Removing the previous", "Installing K3s", "Deleting the stale"} {
+	steps := []string{"Wrote the cluster's keys", "Stopping K3s", "Setting the previous", "Removing the previous", "Installing K3s", "Deleting the stale"}
+	for _, step := range steps {
 		s.running.Store(false)
 		s.interrupt("--snapshot ./snapshot --erase-hosts", step)
 		if step == "Deleting the stale" {

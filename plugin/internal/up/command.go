@@ -98,14 +98,18 @@ the previous servers.`,
 	flags := cmd.Flags()
 	flags.Var((*hostList)(&r.servers), "servers", "The hosts for the servers, separated by commas or lines. With an even number, one of them is a spare.")
 	flags.Var((*hostList)(&r.workers), "workers", "The hosts for the workers.")
-	flags.StringVar(&r.endpoint, "endpoint", "", "An unused IP address in the servers' subnet, or a load balancer as NAME[:PORT]. Defaults to the address of a single server.")
-	flags.StringVar(&r.version, "version", "", "The K3s version of a new cluster (default "+clusterspec.DefaultVersion+"), or of a recovery (default: the newest that the cluster ran).")
+	const endpointUsage = "An unused IP address in the servers' subnet, or a load balancer as NAME[:PORT]. Defaults to the address of a single server."
+	flags.StringVar(&r.endpoint, "endpoint", "", endpointUsage)
+	versionUsage := "The K3s version of a new cluster (default " + clusterspec.DefaultVersion + "), or of a recovery (default: the newest that the cluster ran)."
+	flags.StringVar(&r.version, "version", "", versionUsage)
 	flags.StringVarP(&r.manifest, "filename", "f", "", "The manifest of a new cluster, instead of the flavor existing-hosts. Use - for standard input.")
 	flags.BoolVar(&r.dryRun, "dry-run", false, "Print the phases, run the checks, and print the manifest of a new cluster. Changes nothing.")
 	flags.StringVar(&r.snapshot, "snapshot", "", "Recover the cluster from this local file, or from the snapshot of this name in its bucket.")
-	flags.BoolVar(&r.eraseHosts, "erase-hosts", false, "With --snapshot: erase the previous servers, including their volumes and any data newer than the snapshot.")
+	const eraseUsage = "With --snapshot: erase the previous servers, including their volumes and any data newer than the snapshot."
+	flags.BoolVar(&r.eraseHosts, "erase-hosts", false, eraseUsage)
 	flags.BoolVar(&r.cancelRecovery, "cancel-recovery", false, "Erase the server of an unfinished recovery, and start the previous servers and workers again.")
-	flags.BoolVarP(&r.yes, "yes", "y", false, "Encrypt the Secrets of a cluster that stores them in clear text, without a prompt. Restarts K3s twice on each server.")
+	const yesUsage = "Encrypt the Secrets of a cluster that stores them in clear text, without a prompt. Restarts K3s twice on each server."
+	flags.BoolVarP(&r.yes, "yes", "y", false, yesUsage)
 	flags.StringVar(&r.knownHosts, "known-hosts", "", "The file with the hosts' keys. Defaults to the files that ssh reads.")
 	flags.DurationVar(&r.timeout, "timeout", time.Hour, "How long to wait for the cluster. Zero means no limit.")
 	r.addFlags(cmd)

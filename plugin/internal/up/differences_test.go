@@ -89,7 +89,8 @@ func TestReportDifferences_NamesTheCommandThatAppliesTheChange(t *testing.T) {
 
 	workers := &clusterv1.MachineDeployment{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: "lab-md-0"}}
 	require.NoError(t, livecluster.MergePatch(t.Context(), env.Client, workers, `{"spec":{"template":{"spec":{"version":"v1.35.0+k3s1"}}}}`))
-	assert.Contains(t, s.differences("--version "+clusterspec.DefaultVersion), "The version of the workers of MachineDeployment lab-md-0 is v1.35.0+k3s1. To upgrade")
+	const workersAreBehind = "The version of the workers of MachineDeployment lab-md-0 is v1.35.0+k3s1. To upgrade"
+	assert.Contains(t, s.differences("--version "+clusterspec.DefaultVersion), workersAreBehind)
 }
 
 func TestReportDifferences_AdviceKeepsTheReplicasAndTheImportCommand(t *testing.T) {
@@ -106,7 +107,8 @@ func TestReportDifferences_AdviceKeepsTheReplicasAndTheImportCommand(t *testing.
 	appended := regexp.MustCompile(`append (".*") to spec.kthreesConfigSpec.preK3sCommands`).FindStringSubmatch(report)
 	require.NotNil(t, appended, report)
 
-	edited := s.editManifest(append(change, "replicas: 1", "replicas: 3", "replicas: 0", "replicas: 1", "    serverConfig:\n", "    - "+appended[1]+"\n    serverConfig:\n")...)
+	withCommand := "    - " + appended[1] + "\n    serverConfig:\n"
+	edited := s.editManifest(append(change, "replicas: 1", "replicas: 3", "replicas: 0", "replicas: 1", "    serverConfig:\n", withCommand)...)
 	report = s.differences(edited)
 	assert.NotContains(t, report, "Edit the manifest")
 	_, command, _ := strings.Cut(report, "To apply the manifest, run: kubectl ")

@@ -61,7 +61,8 @@ func (r *removal) Text(to io.Writer) error {
 	case len(r.Remaining) > 0:
 		fmt.Fprintf(w, "Cluster %s is not completely removed. These hosts may still have its data or its SSH key: %s.\n", r.Cluster, strings.Join(r.Remaining, ", "))
 		if r.keepFiles == "" {
-			fmt.Fprintf(w, "Keep its files, and run the command again when those hosts are reachable. If one refuses the login, name your key with --ssh-key.\n%s.\n", r.giveUp)
+			const retry = "Keep its files, and run the command again when those hosts are reachable. If one refuses the login, name your key with --ssh-key.\n%s.\n"
+			fmt.Fprintf(w, retry, r.giveUp)
 		}
 	case r.RespondingEndpoint != "":
 		fmt.Fprintf(w, "Cluster %s is not completely removed. A server that its files do not name still responds at %s.\n"+
@@ -69,7 +70,8 @@ func (r *removal) Text(to io.Writer) error {
 	case r.keepFiles != "":
 		fmt.Fprintf(w, "Removed cluster %s.\n", r.Cluster)
 	default:
-		fmt.Fprintf(w, "Removed cluster %s. Unless you want to recover it from a snapshot, run: rm -f %[1]s-????????-??????.* %[1]s.kubeconfig %[1]s.log\n", r.Cluster)
+		const removed = "Removed cluster %s. Unless you want to recover it from a snapshot, run: rm -f %[1]s-????????-??????.* %[1]s.kubeconfig %[1]s.log\n"
+		fmt.Fprintf(w, removed, r.Cluster)
 	}
 	if r.keepFiles != "" {
 		fmt.Fprintf(w, "Keep its files, because %s\n", r.keepFiles)

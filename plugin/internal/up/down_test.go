@@ -33,7 +33,11 @@ func TestDown_ErasesOnlyTheClustersHostsAfterConfirmation(t *testing.T) {
 	output, err := s.down("n\n")
 	require.ErrorContains(t, err, "did not confirm")
 	assert.Equal(t, before, s.hostFiles())
-	for _, line := range []string{"pi1 (192.0.2.11:22): is ERASED", "pi2 (192.0.2.12:22): is ERASED", "pi3 (192.0.2.13:22): keeps the data", "pi4 (192.0.2.14:22): is skipped"} {
+	fates := []string{
+		"pi1 (192.0.2.11:22): is ERASED", "pi2 (192.0.2.12:22): is ERASED",
+		"pi3 (192.0.2.13:22): keeps the data", "pi4 (192.0.2.14:22): is skipped",
+	}
+	for _, line := range fates {
 		assert.Contains(t, output, line)
 	}
 

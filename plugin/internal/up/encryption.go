@@ -30,7 +30,8 @@ func (r *run) offerEncryption(ctx context.Context) error {
 	case encryption.Enabled(spec) || k3s.UsesDatastore(spec):
 		return nil
 	case !encrypt.IsWanted(spec) && r.yes:
-		return errors.New("the Secrets were not encrypted, because the control plane's spec turns that off. Remove secretsEncryption: false, or --yes. See " + encrypt.Manual)
+		const turnedOff = "the Secrets were not encrypted, because the control plane's spec turns that off. Remove secretsEncryption: false, or --yes. See "
+		return errors.New(turnedOff + encrypt.Manual)
 	case !encrypt.IsWanted(spec):
 		return nil
 	case !r.yes && r.confirm == nil:

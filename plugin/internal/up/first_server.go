@@ -29,7 +29,8 @@ func (r *run) checkResumable(ctx context.Context) error {
 		h := r.hosts.Find(listed.Name)
 		hasSameLogin := h != nil && h.Spec.Address == listed.Spec.Address && files.UserOf(h.Spec) == files.UserOf(listed.Spec)
 		if !hasSameLogin {
-			err := fmt.Errorf("%s belongs to an unfinished command with the host %s=%s@%s: add that host", b.File, listed.Name, files.UserOf(listed.Spec), listed.Spec.Address)
+			const omitted = "%s belongs to an unfinished command with the host %s=%s@%s: add that host"
+			err := fmt.Errorf(omitted, b.File, listed.Name, files.UserOf(listed.Spec), listed.Spec.Address)
 			if r.mode == resumedRecovery {
 				return fmt.Errorf("%w. %s", err, adviceForLostHost(r.name))
 			}

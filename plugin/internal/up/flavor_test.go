@@ -14,7 +14,8 @@ func TestUp_UsesOrNamesEachVariableOfTheFlavor(t *testing.T) {
 	t.Setenv(virtualIPVariable, "False")
 	t.Setenv("WORKER_MACHINE_COUNT", "2")
 	output := s.up("--dry-run --servers pi1,pi2,pi3")
-	for _, want := range []string{"host: 192.0.2.20\n", "version: v1.35.9+k3s1\n", `[ "false" = false ]`, "replicas: 3\n", "the variable WORKER_MACHINE_COUNT is ignored"} {
+	wanted := []string{"host: 192.0.2.20\n", "version: v1.35.9+k3s1\n", `[ "false" = false ]`, "replicas: 3\n", "the variable WORKER_MACHINE_COUNT is ignored"}
+	for _, want := range wanted {
 		assert.Contains(t, output, want)
 	}
 	assert.Equal(t, 1, strings.Count(output, "is ignored"))

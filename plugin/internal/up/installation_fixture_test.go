@@ -64,7 +64,8 @@ func newClusterctl(t *testing.T, c client.Client, buildTag func() string) *clust
 	t.Helper()
 	f := &clusterctlStandIn{t: t, client: c, buildTag: buildTag, writesLeft: -1}
 	f.webhook = httptest.NewTLSServer(http.HandlerFunc(f.admit))
-	require.NoError(t, client.IgnoreAlreadyExists(c.Create(t.Context(), standInCRD(clusterctlv1.GroupVersion.Group, clusterctlv1.GroupVersion.Version, "Provider"))))
+	inventoryCRD := standInCRD(clusterctlv1.GroupVersion.Group, clusterctlv1.GroupVersion.Version, "Provider")
+	require.NoError(t, client.IgnoreAlreadyExists(c.Create(t.Context(), inventoryCRD)))
 	for c.List(t.Context(), inventoryList()) != nil {
 		require.NoError(t, progress.Pause(t.Context()))
 	}
@@ -321,7 +322,8 @@ func (f *clusterctlStandIn) uninstall(ctx context.Context) (err error) {
 	for component, m := range manifests {
 		err = errors.Join(err, f.deleteNamespace(ctx, component))
 		if m.webhooks != "" {
-			err = errors.Join(err, client.IgnoreNotFound(f.client.Delete(ctx, &admissionv1.ValidatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: m.webhooks}})))
+			config := &admissionv1.ValidatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: m.webhooks}}
+			err = errors.Join(err, client.IgnoreNotFound(f.client.Delete(ctx, config)))
 		}
 	}
 	for err == nil && !apierrors.IsNotFound(f.client.Delete(ctx, certificateCRD())) {

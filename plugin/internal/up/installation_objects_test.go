@@ -115,9 +115,10 @@ func (f *clusterctlStandIn) objectsOf(component, version string) []client.Object
 	}
 	config := &admissionv1.ValidatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: m.webhooks, Labels: labelsOf(component)}}
 	if component == coreProvider {
+		bundle := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: f.webhook.Certificate().Raw})
 		config.Webhooks = []admissionv1.ValidatingWebhook{{
 			Name: "validation.cluster.x-k8s.io", AdmissionReviewVersions: []string{"v1"}, SideEffects: new(admissionv1.SideEffectClassNone),
-			ClientConfig: admissionv1.WebhookClientConfig{URL: &f.webhook.URL, CABundle: pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: f.webhook.Certificate().Raw})},
+			ClientConfig: admissionv1.WebhookClientConfig{URL: &f.webhook.URL, CABundle: bundle},
 			Rules: []admissionv1.RuleWithOperations{{
 				Operations: []admissionv1.OperationType{admissionv1.Create, admissionv1.Update},
 				Rule:       admissionv1.Rule{APIGroups: []string{clusterv1.GroupVersion.Group}, APIVersions: []string{"*"}, Resources: []string{"*"}},

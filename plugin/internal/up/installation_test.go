@@ -74,7 +74,8 @@ func (s *installedSite) requireRefusal(arguments, message string) {
 
 func (s *installedSite) create(arguments string) {
 	s.t.Helper()
-	s.requireUp(arguments, "init --core=cluster-api:"+providers.ClusterAPIVersion+" --bootstrap=k3s:v0.10.0-dev --control-plane=k3s:v0.10.0-dev --infrastructure=k3s:v0.10.0-dev")
+	const k3sFlags = " --bootstrap=k3s:v0.10.0-dev --control-plane=k3s:v0.10.0-dev --infrastructure=k3s:v0.10.0-dev"
+	s.requireUp(arguments, "init --core=cluster-api:"+providers.ClusterAPIVersion+k3sFlags)
 }
 
 func (s *installedSite) deployment(component string, n int) *appsv1.Deployment {
@@ -171,7 +172,8 @@ func TestUp_ReinstallsWhatIsMissingWithoutTheKubeadmProviders(t *testing.T) {
 		assert.Contains(t, s.requireUp(""), warning+" is not installed completely. To install it, run: clusterctl k3s up lab --servers pi1=")
 		assert.NotContains(t, s.requireUp("--servers pi1", commands...), "Warning")
 	}
-	repair(s.clusterctl.deleteNamespace(ctx, coreProvider), "provider cluster-api", "init --core=cluster-api:"+providers.ClusterAPIVersion+" --bootstrap=- --control-plane=-")
+	onlyCore := "init --core=cluster-api:" + providers.ClusterAPIVersion + " --bootstrap=- --control-plane=-"
+	repair(s.clusterctl.deleteNamespace(ctx, coreProvider), "provider cluster-api", onlyCore)
 	require.NoError(t, s.clusterctl.install(ctx, coreProvider, "v1.15.1"))
 	repair(env.Client.Delete(ctx, deploymentOf(coreProvider, 0)), "provider cluster-api", newerCore)
 	repair(s.clusterctl.deleteNamespace(ctx, certManager), "cert-manager", onlyCertManager)

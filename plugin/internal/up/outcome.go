@@ -24,7 +24,8 @@ func (r *run) startLog(cmd *cobra.Command, out io.Writer) {
 	words := []string{r.name}
 	cmd.Flags().Visit(func(flag *pflag.Flag) { words = append(words, "--"+flag.Name+"="+flag.Value.String()) })
 	r.progress.Log = &progress.Log{Name: r.files.LogFile(), Streams: []io.Writer{out, cmd.ErrOrStderr()}}
-	r.progress.Record(fmt.Sprintf("%s%s clusterctl k3s up %s (plugin %s)\n", progress.LogHeader, r.progress.Now().UTC().Format(time.RFC3339), output.ShellWords(words...), r.release))
+	started := r.progress.Now().UTC().Format(time.RFC3339)
+	r.progress.Record(fmt.Sprintf("%s%s clusterctl k3s up %s (plugin %s)\n", progress.LogHeader, started, output.ShellWords(words...), r.release))
 }
 
 // printOutcome prints the result, and copies it to the log.

@@ -74,7 +74,10 @@ func (r *run) phases() (description string, _ []phase) {
 		openCluster,
 		{"Delete the snapshot's stale Machines and Nodes, and start the workers", changes, r.watched(stall.Cluster, r.removeStaleObjects)},
 		install,
-		{"Hand the cluster over to its providers, which erase the other previous servers. The recovery can no longer be canceled", erases, r.watched(stall.Cluster, r.handOverRecovery)},
+		{
+			"Hand the cluster over to its providers, which erase the other previous servers. The recovery can no longer be canceled",
+			erases, r.watched(stall.Cluster, r.handOverRecovery),
+		},
 		addHosts, replaceKey, awaitCluster, enableWebhooks, erasePrevious, backUp, revokeKeys,
 	}
 	switch r.mode {

@@ -97,7 +97,8 @@ func TestPolicy_RefusesTheDeletionOfTheProvidersNamespaces(t *testing.T) {
 	}
 	require.NoError(t, dryRun.Delete(t.Context(), namespace("bootstrap-kubeadm")))
 	require.ErrorContains(t, dryRun.Delete(t.Context(), namespace(certManager)), "kubectl label namespace cert-manager")
-	require.NoError(t, livecluster.MergePatch(t.Context(), env.Client, namespace(certManager), `{"metadata":{"labels":{%q:null}}}`, clusterctlv1.ClusterctlCoreLabel))
+	const removeLabel = `{"metadata":{"labels":{%q:null}}}`
+	require.NoError(t, livecluster.MergePatch(t.Context(), env.Client, namespace(certManager), removeLabel, clusterctlv1.ClusterctlCoreLabel))
 	require.NoError(t, dryRun.Delete(t.Context(), namespace(certManager)))
 }
 

@@ -68,7 +68,8 @@ func (p previousCluster) clearFirstHost(ctx context.Context) error {
 		}
 		p.progress.Say(h.Name, "Setting the previous server's data aside")
 		if err := h.Perform(ctx, hostops.SetAside(id)); err != nil {
-			return fmt.Errorf("%w. Correct the cause, and run the same command again. To return to the previous servers, run: %s", err, cancelCommand(p.blueprint.Cluster.Name))
+			const advice = "%w. Correct the cause, and run the same command again. To return to the previous servers, run: %s"
+			return fmt.Errorf(advice, err, cancelCommand(p.blueprint.Cluster.Name))
 		}
 		p.progress.Say(h.Name, "Removing the previous K3s. Its data stays until the recovery has finished")
 		return h.Erase(ctx, id)

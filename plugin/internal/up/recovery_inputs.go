@@ -114,7 +114,8 @@ func (s snapshotReader) findBackup(ctx context.Context) (*files.Blueprint, error
 		return nil, errors.Join(fmt.Errorf("the snapshot was not saved with the token in %s. Use a backup of the same cluster, with no token rotation between "+
 			"it and the snapshot", cmp.Or(s.backupFile, "any backup in this directory")), readErr)
 	case rank == unverifiedToken:
-		return nil, fmt.Errorf("%s was written during a token rotation, or before the operator had verified its token. Use a different backup, with its own snapshot", best.File)
+		const unverified = "%s was written during a token rotation, or before the operator had verified its token. Use a different backup, with its own snapshot"
+		return nil, fmt.Errorf(unverified, best.File)
 	case rank == differentCAs:
 		s.progress.Warn("the CAs were rotated between the snapshot and %s. If you have a backup from the time of the snapshot, use it instead", best.File)
 	}
@@ -235,7 +236,8 @@ func (p recoveryPlanner) adoptVersion() error {
 	if err := p.checkWorkersAgainst(version); err != nil || version == b.ControlPlane.Spec.Version {
 		return err
 	}
-	p.progress.Say(p.name, "The servers get K3s %s instead of the backup's %s. For the workers, run clusterctl k3s upgrade afterwards", version, b.ControlPlane.Spec.Version)
+	const changed = "The servers get K3s %s instead of the backup's %s. For the workers, run clusterctl k3s upgrade afterwards"
+	p.progress.Say(p.name, changed, version, b.ControlPlane.Spec.Version)
 	return errors.Join(unstructured.SetNestedField(b.ControlPlaneFields(), version, "spec", "version"), b.Reload())
 }
 
@@ -282,7 +284,9 @@ func (p recoveryPlanner) adoptEncryption(ctx context.Context) error {
 	enabled := encryption.Enabled(b.ServerSpec())
 	if p.source.content == nil {
 		if enabled && p.source.savedAt().Before(files.WrittenAt(b.File)) {
-			return fmt.Errorf("the snapshot may be older than the secrets encryption in %s. Download the snapshot and name that file, or name an older backup with --backup", b.File)
+			const mayBeOlder = "the snapshot may be older than the secrets encryption in %s. " +
+				"Download the snapshot and name that file, or name an older backup with --backup"
+			return fmt.Errorf(mayBeOlder, b.File)
 		}
 		return nil
 	}
@@ -294,7 +298,8 @@ func (p recoveryPlanner) adoptEncryption(ctx context.Context) error {
 	if encryption.Enabled(b.ServerSpec()) != files.Encrypted {
 		return fmt.Errorf("the snapshot and a drop-in file in %s differ in secrets-encryption: name a backup from the time of the snapshot with --backup", b.File)
 	}
-	p.progress.Say(p.name, "The servers get secretsEncryption: %t from the snapshot, although the backup differs. Change it in your own manifests too", files.Encrypted)
+	const changed = "The servers get secretsEncryption: %t from the snapshot, although the backup differs. Change it in your own manifests too"
+	p.progress.Say(p.name, changed, files.Encrypted)
 	err := b.SetServerConfig("secretsEncryption", files.Encrypted)
 	if files.Secretbox {
 		err = errors.Join(err, b.SetServerConfig("secretsEncryptionProvider", "secretbox"))

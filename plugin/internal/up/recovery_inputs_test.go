@@ -167,7 +167,9 @@ func TestUp_ChecksASnapshotInTheBucketOrSaysThatItCannot(t *testing.T) {
 	}))
 	defer bucket.Close()
 	settings := fmt.Sprintf("    serverConfig:\n      etcdSnapshots: {s3: {bucket: snapshots, endpoint: %q, secret: {name: bucket}}}\n", bucket.Listener.Addr())
-	secret := fmt.Sprintf("---\napiVersion: v1\nkind: Secret\nmetadata: {name: bucket}\nstringData: {etcd-s3-access-key: a, etcd-s3-secret-key: b, etcd-s3-endpoint-ca: %q}\n",
+	const secretFormat = "---\napiVersion: v1\nkind: Secret\nmetadata: {name: bucket}\nstringData: {etcd-s3-access-key: a, etcd-s3-secret-key: " +
+		"b, etcd-s3-endpoint-ca: %q}\n"
+	secret := fmt.Sprintf(secretFormat,
 		pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: bucket.Certificate().Raw}))
 	flag := s.editManifest("    serverConfig:\n", settings, "---\napiVersion: controlplane", secret+"---\napiVersion: controlplane")
 	require.Contains(t, s.up(flag+"--servers pi1"), "uploaded to the bucket")

@@ -217,7 +217,8 @@ func TestUp_BypassesAdmissionWebhooksUntilARecoveryEnds(t *testing.T) {
 	require.Eventually(t, accepts, time.Minute, 20*time.Millisecond)
 	s.addNode("pi1", s.hosts[0], corev1.Taint{Key: files.RecoveryTaint, Effect: corev1.TaintEffectNoSchedule})
 	pod := func(namespace string) *corev1.Pod {
-		return &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "a"}, Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "a", Image: "a"}}}}
+		spec := corev1.PodSpec{Containers: []corev1.Container{{Name: "a", Image: "a"}}}
+		return &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "a"}, Spec: spec}
 	}
 	assert.True(t, rejects(env.Client, pod(s.namespace))(), "the user's Pods stay subject to the webhook")
 	assert.NoError(t, env.Client.Create(t.Context(), pod(metav1.NamespaceSystem), client.DryRunAll))

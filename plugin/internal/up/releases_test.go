@@ -81,7 +81,8 @@ func (s *site) loseCluster(stopAt string) {
 	if strings.Contains(s.hosts[0].Read(taskhost.Config), "secrets-encryption") {
 		files["EncryptionConfig"] = []byte("{}")
 	}
-	s.write("snapshot", snapshotfile.Save(s.t, true, snapshotfile.Bootstrap(s.t, string(s.secret("lab-token")["value"]), files), snapshotfile.Node(s.t, "pi1", clusterspec.DefaultVersion, true)))
+	bootstrap := snapshotfile.Bootstrap(s.t, string(s.secret("lab-token")["value"]), files)
+	s.write("snapshot", snapshotfile.Save(s.t, true, bootstrap, snapshotfile.Node(s.t, "pi1", clusterspec.DefaultVersion, true)))
 	s.running.Store(false)
 	_, err := s.upUntil(releasedRecovery, stopAt)
 	require.ErrorContains(s.t, err, "interrupted")

@@ -58,9 +58,11 @@ func (r *result) Text(to io.Writer) error {
 	case access == nil:
 		fmt.Fprintf(w, "\nNext, run: %s\n", kubectl)
 	case access.Tunnel != "":
-		fmt.Fprintf(w, "\nThe API is behind a jump host. In a second terminal, keep this command running: %s\nNext, run: %s %s\n", access.Tunnel, access.Environment, kubectl)
+		const throughTunnel = "\nThe API is behind a jump host. In a second terminal, keep this command running: %s\nNext, run: %s %s\n"
+		fmt.Fprintf(w, throughTunnel, access.Tunnel, access.Environment, kubectl)
 	default:
-		fmt.Fprintf(w, "\nThis computer reaches the API without HTTPS_PROXY, so kubectl needs the endpoint in NO_PROXY.\nNext, run: %s %s\n", access.Environment, kubectl)
+		const withoutProxy = "\nThis computer reaches the API without HTTPS_PROXY, so kubectl needs the endpoint in NO_PROXY.\nNext, run: %s %s\n"
+		fmt.Fprintf(w, withoutProxy, access.Environment, kubectl)
 	}
 	return w.Flush()
 }

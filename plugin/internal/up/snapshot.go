@@ -101,7 +101,8 @@ func (s snapshotReader) openSnapshotFile(ctx context.Context) (err error) {
 		}
 	}
 	if err := s.readSnapshot(file); err != nil {
-		return fmt.Errorf("%s is not a complete etcd snapshot: %w. Name a file such as %s-TIME%s, or copy the snapshot again", s.source.file, err, s.name, files.SnapshotSuffix)
+		const incomplete = "%s is not a complete etcd snapshot: %w. Name a file such as %s-TIME%s, or copy the snapshot again"
+		return fmt.Errorf(incomplete, s.source.file, err, s.name, files.SnapshotSuffix)
 	}
 	return nil
 }

@@ -141,7 +141,8 @@ func replaces(b *files.Blueprint, object *metav1.PartialObjectMetadata) bool {
 func (s staleObjects) listLostObjects(ctx context.Context, namespace client.InNamespace) (lost []string, _ error) {
 	b := s.blueprint
 	hosts, secrets := &infrav1.KThreesSSHHostList{}, &corev1.SecretList{}
-	err := cmp.Or(livecluster.IgnoreAbsent(s.client.List(ctx, hosts, namespace)), s.client.List(ctx, secrets, namespace, client.MatchingLabels{clusterv1.ClusterNameLabel: s.name}))
+	own := client.MatchingLabels{clusterv1.ClusterNameLabel: s.name}
+	err := cmp.Or(livecluster.IgnoreAbsent(s.client.List(ctx, hosts, namespace)), s.client.List(ctx, secrets, namespace, own))
 	for _, object := range hosts.Items {
 		if object.Spec.Pool == b.ServerPool() || object.Spec.Pool == b.WorkerPool {
 			lost = append(lost, infrav1.HostKind+"/"+object.Name)

@@ -83,14 +83,16 @@ func TestUp_StopsIfK3sKeepsExiting(t *testing.T) {
 is-active*) [ ! -e /test/broken ] || ! /bin/sleep 1 ;; esac`)
 	// A real K3s names the flag only at its first start.
 	s.replaceCommand("journalctl", `
-printf 'time="now" level=error msg="Shutdown request received: \\"apiserver exited: unknown flag: --no-such-flag \033[2J%s\\""\n' "$(sed 's/.*://' `+taskhost.DataDir+`/server/token)"
+printf 'time="now" level=error msg="Shutdown request received: \\"apiserver exited: unknown flag: --no-such-flag \033[2J%s\\""\n' \
+	"$(sed 's/.*://' `+taskhost.DataDir+`/server/token)"
 echo 'time="now" level=fatal msg="context canceled"'
 for _ in 1 2 3; do echo 'time="now" level=fatal msg="Error: failed to reconcile with local datastore: no bootstrap data found in datastore"'; done`)
 
 	output := s.upInHaste(createOnOneHost, func(*run) {}, never)
 	assert.Contains(t, output, "pi1: Waiting for K3s to become ready")
 	assert.Contains(t, output, "lab: No progress for 2 minutes")
-	assert.Regexp(t, `(?s)`+stopsEarly+`.*pi1: K3s cannot start again.*unknown flag: --no-such-flag \[redacted\].*To resume.*k3s down lab\nThe log is in .*lab.log`, output)
+	const causeAndAdvice = `.*pi1: K3s cannot start again.*unknown flag: --no-such-flag \[redacted\].*To resume.*k3s down lab\nThe log is in .*lab.log`
+	assert.Regexp(t, `(?s)`+stopsEarly+causeAndAdvice, output)
 	assert.Equal(t, 2, strings.Count(output, "K3s cannot start again"), output)
 	assert.NotContains(t, output, "output-of-a-command")
 	assert.Contains(t, s.read("lab.log"), output)
@@ -163,8 +165,11 @@ func TestUp_DiagnosesWhileClusterctlRuns(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, 1)
 	pod := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, GenerateName: "manager-1-", Labels: map[string]string{clusterv1.ProviderNameLabel: coreProvider, "pod-template-hash": "1"}},
-		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "manager", Image: "manager"}}},
+		ObjectMeta: metav1.ObjectMeta{
+			Namespace: s.namespace, GenerateName: "manager-1-",
+			Labels: map[string]string{clusterv1.ProviderNameLabel: coreProvider, "pod-template-hash": "1"},
+		},
+		Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "manager", Image: "manager"}}},
 	}
 	require.NoError(t, env.Client.Create(t.Context(), pod))
 	t.Cleanup(func() { assert.NoError(t, env.Client.Delete(context.Background(), pod, client.GracePeriodSeconds(0))) })

@@ -176,8 +176,11 @@ func TestChooseUser_FallsBackToRoot(t *testing.T) {
 		"both work":                 {accepted: "me root", user: "me"},
 		"only root logs in":         {accepted: "root"},
 		"only root has permissions": {accepted: "me root", sudoOutput: needsPassword},
-		"sudo is the only obstacle": {accepted: "me", sudoOutput: needsPassword, err: `ssh -t me@pi1 "echo 'me ALL=(ALL) NOPASSWD: ALL' | sudo tee /etc/sudoers.d/zz-me"`},
-		"neither logs in":           {err: "the logins as me and as root have failed"},
+		"sudo is the only obstacle": {
+			accepted: "me", sudoOutput: needsPassword,
+			err: `ssh -t me@pi1 "echo 'me ALL=(ALL) NOPASSWD: ALL' | sudo tee /etc/sudoers.d/zz-me"`,
+		},
+		"neither logs in": {err: "the logins as me and as root have failed"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

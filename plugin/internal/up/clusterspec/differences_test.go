@@ -16,7 +16,8 @@ func TestDifferingFields_IgnoresWhatControllersAddOrDrop(t *testing.T) {
 	t.Parallel()
 	type object = map[string]any
 	wanted := object{"selector": object{}, "paused": false, "gates": []any{object{"type": "a"}}, "none": []any{}, "changed": []any{"a"}, "count": int64(0)}
-	live := object{"selector": object{"added": "x"}, "gates": []any{object{"type": "a", "default": true}}, "changed": []any{"a", "b"}, "count": int64(1), "added": "x"}
+	gates := []any{object{"type": "a", "default": true}}
+	live := object{"selector": object{"added": "x"}, "gates": gates, "changed": []any{"a", "b"}, "count": int64(1), "added": "x"}
 	assert.Equal(t, [][]string{{"changed"}, {"count"}}, differingFields(nil, wanted, restrictedTo(wanted, live)))
 }
 

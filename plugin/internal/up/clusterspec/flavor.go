@@ -72,7 +72,8 @@ func (r Request) flavorEndpoint() (k3s.Endpoint, error) {
 	}
 	endpoint, err := parseEndpoint(text)
 	if err != nil {
-		return endpoint, fmt.Errorf("%s must be an unused IP address in the servers' subnet, or the name or the address of a load balancer, with an optional port", source)
+		const invalid = "%s must be an unused IP address in the servers' subnet, or the name or the address of a load balancer, with an optional port"
+		return endpoint, fmt.Errorf(invalid, source)
 	}
 	endpoint.Port = cmp.Or(endpoint.Port, defaultPort)
 	return endpoint, nil
@@ -118,7 +119,8 @@ func usesVirtualIP(value string, endpointIsName bool) (bool, error) {
 	case !isKnown:
 		return false, fmt.Errorf("the variable %s must be true or false", virtualIPVariable)
 	case isOn && endpointIsName:
-		return false, fmt.Errorf("the variable %s is true, but kube-vip needs an IP address as the endpoint. To use the name too, add it to serverConfig.tlsSan", virtualIPVariable)
+		const needsAddress = "the variable %s is true, but kube-vip needs an IP address as the endpoint. To use the name too, add it to serverConfig.tlsSan"
+		return false, fmt.Errorf(needsAddress, virtualIPVariable)
 	}
 	return isOn, nil
 }

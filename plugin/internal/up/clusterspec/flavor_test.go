@@ -19,7 +19,8 @@ func TestParseEndpoint_AcceptsAddressesAndNamesWithAnOptionalPort(t *testing.T) 
 		require.NoError(t, err, text)
 		assert.Equal(t, want, endpoint)
 	}
-	for _, text := range []string{"", "192.0.2.300", "192.0.2", "127.0.0.1", "localhost", "fe80::1%eth0", "192.0.2.0/24", "https://api.example", "a:0", "a:65536", "$(a)"} {
+	invalid := []string{"", "192.0.2.300", "192.0.2", "127.0.0.1", "localhost", "fe80::1%eth0", "192.0.2.0/24", "https://api.example", "a:0", "a:65536", "$(a)"}
+	for _, text := range invalid {
 		_, err := parseEndpoint(text)
 		assert.Error(t, err, text)
 	}

@@ -23,7 +23,8 @@ import (
 	"github.com/capk3s/capk3s/plugin/internal/output"
 )
 
-const authorizationsHeader = `# "clusterctl k3s up" records each SSH key here before it authorizes it on a host, until the key is revoked. This file has no secrets.
+const authorizationsHeader = `# "clusterctl k3s up" records each SSH key here before it authorizes it on a host, until the key is revoked. ` +
+	`This file has no secrets.
 # If a host was reinstalled or is gone for good, set the state of its entries to gone.
 `
 

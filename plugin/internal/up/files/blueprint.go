@@ -112,7 +112,10 @@ func (b *Blueprint) Reload() error {
 }
 
 // findWorkers selects the only MachineDeployment, or else the one that has the flavor's name.
-func (b *Blueprint) findWorkers(deployments []*clusterv1.MachineDeployment, templates []*infrav1.KThreesSSHMachineTemplate, configs []*bootstrapv1.KThreesConfigTemplate) {
+func (b *Blueprint) findWorkers(
+	deployments []*clusterv1.MachineDeployment, templates []*infrav1.KThreesSSHMachineTemplate,
+	configs []*bootstrapv1.KThreesConfigTemplate,
+) {
 	b.Workers = nil
 	b.WorkerSpec = nil
 	candidate := Named(deployments, b.Cluster.Name+"-md-0")

@@ -89,8 +89,9 @@ func (k KeyStore) keepsKey(h *access.Host, object *infrav1.KThreesSSHHost, secre
 		return false
 	}
 	if own, providers := files.UserOf(h.Spec), files.UserOf(object.Spec); own != providers {
+		patch := fmt.Sprintf(`--patch={"spec":{"user":%q}}`, own)
 		k.Progress.Say(h.Name, "Warning: its SSH key stays as it is, because the cluster logs in as %s, and you as %s. Log in as %[1]s, or first run: %[3]s",
-			providers, own, k.Client.Kubectl("patch", "kthreessshhost", h.Name, "--namespace", object.Namespace, "--type=merge", fmt.Sprintf(`--patch={"spec":{"user":%q}}`, own)))
+			providers, own, k.Client.Kubectl("patch", "kthreessshhost", h.Name, "--namespace", object.Namespace, "--type=merge", patch))
 		return true
 	}
 	isReplaced := metav1.HasAnnotation(clusterKey.ObjectMeta, files.ReplacingAnnotation) && object.Spec.SecretName == files.HostSecretName(object)

@@ -183,7 +183,8 @@ func (x *examiner) readObjects(ctx context.Context, e *stall.Evidence) error {
 	}
 	for _, pod := range stall.Unstarted(e.Pods) {
 		events := &corev1.EventList{}
-		if err := x.client.List(ctx, events, client.InNamespace(pod.Namespace), client.MatchingFields{"involvedObject.name": pod.Name}, client.Limit(maxObjects)); err != nil {
+		ofPod := client.MatchingFields{"involvedObject.name": pod.Name}
+		if err := x.client.List(ctx, events, client.InNamespace(pod.Namespace), ofPod, client.Limit(maxObjects)); err != nil {
 			return err
 		}
 		e.Events = append(e.Events, events.Items...)

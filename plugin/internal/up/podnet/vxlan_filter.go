@@ -56,7 +56,8 @@ func (f VXLANFilter) Apply(ctx context.Context) error {
 	}
 	warn := func(name string, err error) {
 		if err != nil && ctx.Err() == nil {
-			f.Progress.Warn("host %s may accept VXLAN from anyone, because its filter could not be checked: %v. To try again, run: clusterctl k3s up %s", name, err, f.Name)
+			const unchecked = "host %s may accept VXLAN from anyone, because its filter could not be checked: %v. To try again, run: clusterctl k3s up %s"
+			f.Progress.Warn(unchecked, name, err, f.Name)
 		}
 	}
 	var others []*access.Host

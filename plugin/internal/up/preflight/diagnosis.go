@@ -83,7 +83,8 @@ func (s survey) diagnose() Diagnosis {
 		return Diagnosis{missingEndpoint, fmt.Sprintf("The API works on %s, but nothing serves the endpoint %s. Check kube-vip or your load balancer. On a "+
 			"server, run: sudo k3s kubectl get pods --namespace kube-system", names(ready), s.endpoint)}
 	case names(stopped) != "":
-		return Diagnosis{StoppedK3s, fmt.Sprintf("K3s is stopped on %s, and the data is there. On each, run: sudo systemctl enable --now k3s. %s", names(stopped), resetEtcd)}
+		const isStopped = "K3s is stopped on %s, and the data is there. On each, run: sudo systemctl enable --now k3s. %s"
+		return Diagnosis{StoppedK3s, fmt.Sprintf(isStopped, names(stopped), resetEtcd)}
 	case names(running) != "" && names(unreachable) != "":
 		return Diagnosis{LostQuorum, fmt.Sprintf("K3s runs on %s, but etcd has no quorum. First restore the power or the network of %s. %s",
 			names(running), names(unreachable), resetEtcd)}

@@ -88,7 +88,8 @@ func (f endpointFacts) judge() []verdict {
 	var verdicts []verdict
 	switch owner := f.owner(); {
 	case owner != nil && f.hasIngressPort():
-		verdicts = []verdict{refuse("", "the endpoint %s is on host %s, where ServiceLB would forward that port to Traefik. %s", f.endpoint, owner.Name, k3s.IngressAdvice)}
+		const isIngressPort = "the endpoint %s is on host %s, where ServiceLB would forward that port to Traefik. %s"
+		verdicts = []verdict{refuse("", isIngressPort, f.endpoint, owner.Name, k3s.IngressAdvice)}
 	case owner != nil:
 		verdicts = f.judgeOwnAddress(owner, virtual != nil)
 	case virtual != nil:
@@ -127,11 +128,13 @@ func (f endpointFacts) judgeOwnAddress(owner *node, hasKubeVIP bool) []verdict {
 		return nil
 	case !owner.Server:
 		// A load balancer may run on a worker.
-		return []verdict{doubt("", "the endpoint %s is the address of the worker %s. The cluster works only if a load balancer runs there", f.endpoint.Host, owner.Name)}
+		const isWorker = "the endpoint %s is the address of the worker %s. The cluster works only if a load balancer runs there"
+		return []verdict{doubt("", isWorker, f.endpoint.Host, owner.Name)}
 	case !f.hasListenPort():
 		return []verdict{f.portMismatch().unlessPrepared(mayAddSoftware(f.spec))}
 	case hasOtherServer:
-		return []verdict{doubt("", "the endpoint %s is the address of host %s, so the API fails with that host, and its Machine cannot be replaced", f.endpoint.Host, owner.Name)}
+		const dependsOnHost = "the endpoint %s is the address of host %s, so the API fails with that host, and its Machine cannot be replaced"
+		return []verdict{doubt("", dependsOnHost, f.endpoint.Host, owner.Name)}
 	}
 	return nil
 }
@@ -150,7 +153,9 @@ func (f endpointFacts) portMismatch() verdict {
 		return refuse("", "the endpoint has the port %d, which ServiceLB forwards to Traefik. Use the port %s in the Cluster's spec.controlPlaneEndpoint",
 			f.endpoint.Port, f.config.Effective("https-listen-port"))
 	}
-	return refuse("", "the endpoint has the port %d, but K3s listens on %s. Use the same port in the Cluster's spec.controlPlaneEndpoint and in serverConfig.httpsListenPort",
+	const differs = "the endpoint has the port %d, but K3s listens on %s. " +
+		"Use the same port in the Cluster's spec.controlPlaneEndpoint and in serverConfig.httpsListenPort"
+	return refuse("", differs,
 		f.endpoint.Port, f.config.Effective("https-listen-port"))
 }
 
@@ -162,11 +167,13 @@ func (f endpointFacts) judgeVirtualIP(virtual *kubeVIP) (verdicts []verdict) {
 		verdicts = append(verdicts, v.unlessPrepared(mayPrepareHost(f.spec)))
 	}
 	if virtual.port != listenPort {
-		verdicts = append(verdicts, refuse("", "kube-vip expects the API on port %s, but K3s listens on %s. Set the variable port in the file kube-vip.yaml", virtual.port, listenPort))
+		const portDiffers = "kube-vip expects the API on port %s, but K3s listens on %s. Set the variable port in the file kube-vip.yaml"
+		verdicts = append(verdicts, refuse("", portDiffers, virtual.port, listenPort))
 	}
 	address := f.address()
 	if virtual.address.IsValid() && address.IsValid() && virtual.address != address {
-		v := refuse("", "the Cluster's endpoint is %s, but the file kube-vip.yaml has %s. Replace that address everywhere in the manifest", f.endpoint.Host, virtual.address)
+		const addressDiffers = "the Cluster's endpoint is %s, but the file kube-vip.yaml has %s. Replace that address everywhere in the manifest"
+		v := refuse("", addressDiffers, f.endpoint.Host, virtual.address)
 		// A router or a load balancer may forward the endpoint to the virtual IP.
 		v.isCertain = !f.isAnswered && !f.route.ViaRouter
 		return append(verdicts, v)

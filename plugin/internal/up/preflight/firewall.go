@@ -56,7 +56,9 @@ func (f firewallRules) remedyFor(n *node) string {
 			commands += "; sudo ufw allow " + f.apiPort + "/tcp"
 		}
 	default:
-		return "Check the routes, the host's own rules (sudo iptables -S, sudo nft list ruleset), and your cloud's firewall or security group. For the ports, see " + requirements
+		const elsewhere = "Check the routes, the host's own rules (sudo iptables -S, sudo nft list ruleset), and your cloud's firewall or security group. " +
+			"For the ports, see "
+		return elsewhere + requirements
 	}
 	return fmt.Sprintf("%s is active. Your cloud may have a firewall too. To admit %s, run on that host: %s", n.network.Firewall, admitted, commands)
 }

@@ -50,7 +50,8 @@ func CheckSpec(b *files.Blueprint, hasWorkers bool, p *progress.Printer) error {
 func judgeSpec(spec *bootstrapv1.KThreesConfigSpec, config k3s.Config, version string, endpoint k3s.Endpoint, hasWorkers bool) (verdicts []verdict) {
 	switch {
 	case tooOldForProviders.Contains(version):
-		verdicts = append(verdicts, refuse("", "the providers cannot run on K3s %s, because they need Kubernetes 1.30 or newer. Use a version such as %s", version, clusterspec.DefaultVersion))
+		const tooOld = "the providers cannot run on K3s %s, because they need Kubernetes 1.30 or newer. Use a version such as %s"
+		verdicts = append(verdicts, refuse("", tooOld, version, clusterspec.DefaultVersion))
 	case untestedWithProviders.Contains(version):
 		verdicts = append(verdicts, doubt("", "the providers are not tested on K3s %s. Prefer 1.33 or newer", version))
 	}
@@ -58,15 +59,17 @@ func judgeSpec(spec *bootstrapv1.KThreesConfigSpec, config k3s.Config, version s
 		verdicts = append(verdicts, refuse("", "the providers run on the servers, which have no kubelet. Remove the setting disable-agent"))
 	}
 	if config.Effective("flannel-backend") == "none" && !mayInstallCNI(spec) {
-		verdicts = append(verdicts, refuse("", "the providers could not start, because flannelBackend is none, and the spec installs no CNI. Add its manifest, or a HelmChart "+
-			"with bootstrap: true, to the control plane's files in %s", path.Join(config.DataDir(), addons.ManifestDir)))
+		const noCNI = "the providers could not start, because flannelBackend is none, and the spec installs no CNI. " +
+			"Add its manifest, or a HelmChart with bootstrap: true, to the control plane's files in %s"
+		verdicts = append(verdicts, refuse("", noCNI, path.Join(config.DataDir(), addons.ManifestDir)))
 	}
 	taint := taintAgainstCoreDNS(config)
 	_, err := netip.ParseAddr(endpoint.Host)
 	switch endpointIsName := err != nil; {
 	case taint != "" && endpointIsName:
-		v := refuse("", "the providers could not resolve the endpoint, because K3s' CoreDNS does not tolerate the servers' taint %s, and no worker joins without the "+
-			"providers. Use the taint CriticalAddonsOnly=true:NoExecute, or an IP address as the endpoint", taint)
+		const noDNS = "the providers could not resolve the endpoint, because K3s' CoreDNS does not tolerate the servers' taint %s, " +
+			"and no worker joins without the providers. Use the taint CriticalAddonsOnly=true:NoExecute, or an IP address as the endpoint"
+		v := refuse("", noDNS, taint)
 		verdicts = append(verdicts, v.unlessPrepared(mayAddSoftware(spec)))
 	case taint != "" && !hasWorkers:
 		verdicts = append(verdicts, doubt("", "the cluster has no DNS until you add a worker, because K3s' CoreDNS does not tolerate the servers' taint %s", taint))
@@ -122,7 +125,8 @@ func judgeResources(found hostops.Resources, isServer bool) (verdicts []verdict)
 	switch {
 	case found.Memory == 0:
 	case isServer && found.Memory+found.Swap < minServerMemory:
-		verdicts = append(verdicts, refuse("", "it has %d MiB of memory, which cannot hold a server with the providers. Use a host with 4 GB, or make this one a worker", size))
+		const tooSmall = "it has %d MiB of memory, which cannot hold a server with the providers. Use a host with 4 GB, or make this one a worker"
+		verdicts = append(verdicts, refuse("", tooSmall, size))
 	case isServer && found.Memory < recommendedServerMemory:
 		verdicts = append(verdicts, doubt("", "it has %d MiB of memory. A server with the providers uses about 2 GB, so it should have 4 GB", size))
 	case found.Memory < recommendedWorkerMemory:

@@ -27,8 +27,11 @@ func TestJudgeSpec_RefusesOnlyWhatKeepsTheProvidersFromStarting(t *testing.T) {
 		hasWorkers bool
 		want       string
 	}{
-		"the flavor":                {},
-		"K3s 1.28":                  {variables: map[string]string{"KUBERNETES_VERSION": "v1.28.2+k3s1"}, want: "refusal: the providers cannot run on K3s v1.28.2+k3s1"},
+		"the flavor": {},
+		"K3s 1.28": {
+			variables: map[string]string{"KUBERNETES_VERSION": "v1.28.2+k3s1"},
+			want:      "refusal: the providers cannot run on K3s v1.28.2+k3s1",
+		},
 		"K3s 1.30":                  {variables: map[string]string{"KUBERNETES_VERSION": "v1.30.0+k3s1"}, want: "warning: the providers are not tested"},
 		"no CNI":                    {edits: withoutFlannel(""), want: "refusal: the providers could not start, because flannelBackend is none"},
 		"a chart that waits":        {edits: withoutFlannel("{kind: HelmChart}"), want: "refusal: the providers could not start"},

@@ -102,7 +102,8 @@ func (hc HostChecks) checkHost(h *access.Host) error {
 	case h.Report.Claim == "" && h.Report.Failure != "" && !hasOwnDataAside:
 		return errors.New(h.Report.Failure)
 	case h.Report.Claim != "" && !mayBeOwn:
-		return fmt.Errorf("it has the data of machine %s. To continue with that cluster, use its backup. To erase the host, see %s", h.Owner(), access.FreeHostProcedure)
+		const hasData = "it has the data of machine %s. To continue with that cluster, use its backup. To erase the host, see %s"
+		return fmt.Errorf(hasData, h.Owner(), access.FreeHostProcedure)
 	}
 	_, err := h.ObjectIn(b, files.Named(b.Hosts, h.Name))
 	return cmp.Or(hc.CheckMembership(h), err)
@@ -179,7 +180,8 @@ func (hc HostChecks) CheckMembership(h *access.Host) error {
 		return foreignHostError(h.Membership.ClusterName)
 	}
 	// v0.9.0 assigned no hosts, and recorded no keys.
-	isListed := hc.Purpose != ForCreation && slices.ContainsFunc(b.Hosts, func(object *infrav1.KThreesSSHHost) bool { return object.Spec.Address == h.Spec.Address })
+	hasAddress := func(object *infrav1.KThreesSSHHost) bool { return object.Spec.Address == h.Spec.Address }
+	isListed := hc.Purpose != ForCreation && slices.ContainsFunc(b.Hosts, hasAddress)
 	for key, name := range h.Authorized {
 		if _, isRecorded := h.Membership.Keys[key]; !isRecorded && !isOwn(files.IDOf(key)) && !isListed {
 			return foreignHostError(name)
@@ -189,7 +191,9 @@ func (hc HostChecks) CheckMembership(h *access.Host) error {
 }
 
 func foreignHostError(cluster string) error {
-	return fmt.Errorf("it belongs to a different cluster, named %s. To free only this host, delete its KThreesSSHHost in that cluster, and run clusterctl k3s up %[1]s in "+
-		"that cluster's directory. To erase that whole cluster instead, run clusterctl k3s down %[1]s there. If that directory is lost, delete the lines that end "+
-		"with capk3s:%[1]s from the host's ~/.ssh/authorized_keys, and run on the host: sudo rm -rf %s", cluster, hostops.OwnDirectory)
+	const format = "it belongs to a different cluster, named %s. To free only this host, delete its KThreesSSHHost in that cluster, " +
+		"and run clusterctl k3s up %[1]s in that cluster's directory. To erase that whole cluster instead, run clusterctl k3s down %[1]s there. " +
+		"If that directory is lost, delete the lines that end " +
+		"with capk3s:%[1]s from the host's ~/.ssh/authorized_keys, and run on the host: sudo rm -rf %s"
+	return fmt.Errorf(format, cluster, hostops.OwnDirectory)
 }

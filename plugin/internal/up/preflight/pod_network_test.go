@@ -30,7 +30,8 @@ func TestSetTunnelAddresses_FollowsFlannelAndNotTheNode(t *testing.T) {
 		"nodeIPs and flannelIface":  {spec: infrav1.KThreesSSHHostSpec{NodeIPs: []string{"10.0.0.1"}, FlannelIface: "eth1"}, want: "10.0.0.1"},
 		"an external address":       {usesExternal: true, want: "192.88.99.21"},
 	} {
-		n := &node{Host: &access.Host{Spec: tc.spec}, network: network, config: tc.config, isNew: true, address: own[2], external: podnet.ParseAddresses("192.88.99.21")}
+		external := podnet.ParseAddresses("192.88.99.21")
+		n := &node{Host: &access.Host{Spec: tc.spec}, network: network, config: tc.config, isNew: true, address: own[2], external: external}
 		n.setTunnelAddresses([]podnet.Family{podnet.IPv4, podnet.IPv6}, tc.usesExternal)
 		assert.Equal(t, podnet.ParseAddresses(tc.want), n.tunnelAddresses, name)
 	}

@@ -248,7 +248,8 @@ func judgePorts(nodes []*node, probes []*probe, rules firewallRules) (verdicts [
 		}
 	}
 	if failed[nil] != nil {
-		verdicts = append(verdicts, doubt("", "the endpoint's %s. Unless your load balancer does that while it has no healthy server, check its firewall and its port",
+		const filtered = "the endpoint's %s. Unless your load balancer does that while it has no healthy server, check its firewall and its port"
+		verdicts = append(verdicts, doubt("", filtered,
 			describeFailures(failed[nil])))
 	}
 	return verdicts

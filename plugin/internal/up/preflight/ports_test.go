@@ -18,7 +18,9 @@ import (
 
 func TestProbeFromHere_RecognizesAClosedPortOnWindowsToo(t *testing.T) {
 	t.Parallel()
-	for errno, want := range map[syscall.Errno]hostops.PortState{syscall.ECONNREFUSED: hostops.PortClosed, 10061: hostops.PortClosed, syscall.EHOSTUNREACH: hostops.PortRejected} {
+	for errno, want := range map[syscall.Errno]hostops.PortState{
+		syscall.ECONNREFUSED: hostops.PortClosed, 10061: hostops.PortClosed, syscall.EHOSTUNREACH: hostops.PortRejected,
+	} {
 		s := NetworkChecks{Access: &access.Client{Dial: func(context.Context, string, string) (net.Conn, error) { return nil, &net.OpError{Err: errno} }}}
 		state, err := s.probeFromHere(t.Context(), &access.Host{}, netip.MustParseAddrPort("192.0.2.11:6443"))
 		require.NoError(t, err)

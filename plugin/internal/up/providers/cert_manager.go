@@ -95,7 +95,9 @@ func (in Installer) checkAdoption(ctx context.Context) error {
 	if len(labeled) == 0 {
 		return nil
 	}
-	return fmt.Errorf("the providers were not changed, because clusterctl would replace your cert-manager, which still has clusterctl's labels. To remove them, run: %s",
+	const wouldReplace = "the providers were not changed, because clusterctl would replace your cert-manager, which still has clusterctl's labels. " +
+		"To remove them, run: %s"
+	return fmt.Errorf(wouldReplace,
 		in.Client.Kubectl("label", strings.Join(labeled, ","), "--all-namespaces", "--selector="+clusterctlv1.ClusterctlCoreLabel+"="+certManager,
 			clusterctlv1.ClusterctlLabel+"-", clusterctlv1.ClusterctlCoreLabel+"-"))
 }

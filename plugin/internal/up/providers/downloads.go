@@ -116,7 +116,8 @@ func emptyCluster() http.Handler {
 		{Group: "apiextensions.k8s.io", Version: "v1", Name: "customresourcedefinitions", Kind: "CustomResourceDefinition"},
 		{Group: "clusterctl.cluster.x-k8s.io", Version: "v1alpha3", Name: "providers", Kind: "Provider", Namespaced: true},
 	} {
-		version := metav1.GroupVersionForDiscovery{GroupVersion: metav1.GroupVersion{Group: resource.Group, Version: resource.Version}.String(), Version: resource.Version}
+		groupVersion := metav1.GroupVersion{Group: resource.Group, Version: resource.Version}.String()
+		version := metav1.GroupVersionForDiscovery{GroupVersion: groupVersion, Version: resource.Version}
 		path := "/api/v1"
 		if resource.Group != "" {
 			path = "/apis/" + version.GroupVersion

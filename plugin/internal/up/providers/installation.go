@@ -105,7 +105,8 @@ func (in Installer) checkNamespaces(ctx context.Context, more ...string) error {
 		namespace := &namespaces.Items[i]
 		isNeeded := componentOf(namespace) != "" || slices.Contains(more, namespace.Name)
 		if isNeeded && !namespace.DeletionTimestamp.IsZero() {
-			return fmt.Errorf("namespace %s is still being deleted. To find the cause, run: %s", namespace.Name, in.Client.Kubectl("describe", "namespace", namespace.Name))
+			describe := in.Client.Kubectl("describe", "namespace", namespace.Name)
+			return fmt.Errorf("namespace %s is still being deleted. To find the cause, run: %s", namespace.Name, describe)
 		}
 	}
 	return nil

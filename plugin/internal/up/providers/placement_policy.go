@@ -87,10 +87,11 @@ func (p Placement) policy() admissionv1.MutatingAdmissionPolicySpec {
 	fromClusterctl := &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{
 		{Key: clusterctlv1.ClusterctlLabel, Operator: metav1.LabelSelectorOpExists},
 	}}
+	isComponent := hasLabelIn(clusterv1.ProviderNameLabel, allProviders...) + " || " + hasLabelIn(clusterctlv1.ClusterctlCoreLabel, certManager)
 	return admissionv1.MutatingAdmissionPolicySpec{
 		MatchConstraints: matchResource("apps", "deployments", fromClusterctl, admissionv1.Create, admissionv1.Update),
 		MatchConditions: []admissionv1.MatchCondition{
-			{Name: "is-component", Expression: hasLabelIn(clusterv1.ProviderNameLabel, allProviders...) + " || " + hasLabelIn(clusterctlv1.ClusterctlCoreLabel, certManager)},
+			{Name: "is-component", Expression: isComponent},
 			{Name: "is-not-adopted", Expression: fmt.Sprintf("!object.metadata.?annotations[%q].hasValue()", helmAnnotation)},
 		},
 		Mutations: p.mutations(),

@@ -63,7 +63,8 @@ func (s Source) buildTag() (string, error) {
 func (s Source) CheckToolsForRecovery(ctx context.Context, first *access.Host, lacksProviders bool) error {
 	switch {
 	case s.NeedsBuild && s.Build == "" && !first.HasImage:
-		return fmt.Errorf("the cluster's providers come from a checkout, and host %s lacks their image. Run make up there, and use its out/bin/clusterctl", first.Name)
+		const lacksImage = "the cluster's providers come from a checkout, and host %s lacks their image. Run make up there, and use its out/bin/clusterctl"
+		return fmt.Errorf(lacksImage, first.Name)
 	case lacksProviders:
 		return s.FetchManifests(ctx)
 	case s.UsesBuild():

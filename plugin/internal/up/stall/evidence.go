@@ -128,7 +128,8 @@ func Judge(e Evidence) Report {
 		r.judgeHost(h, e.Stage)
 	}
 	if e.Unexamined > 0 && e.Stage != Upload {
-		r.add(Finding{Subject: e.Cluster, ID: "unexamined", State: fmt.Sprintf("Only %d of the %d awaited hosts were examined", len(e.Hosts), len(e.Hosts)+e.Unexamined)})
+		state := fmt.Sprintf("Only %d of the %d awaited hosts were examined", len(e.Hosts), len(e.Hosts)+e.Unexamined)
+		r.add(Finding{Subject: e.Cluster, ID: "unexamined", State: state})
 	}
 	if e.Route != nil {
 		r.add(judgeRoute(e))

@@ -23,7 +23,8 @@ const (
 		`no bootstrap data found in datastore - check server token value and verify datastore integrity"`
 	noIndex = logTime + `level=fatal msg="Error: preparing server: failed to bootstrap cluster data: failed to reconcile with local datastore: ` +
 		`failed to create temporary datastore client: failed to read consistent index"`
-	noPlugin = "container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized"
+	noPlugin = "container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady " +
+		"message:Network plugin returns error: cni plugin not initialized"
 	tainted  = "0/1 nodes are available: 1 node(s) had untolerated taint(s). no new claims to deallocate, preemption: 0/1 nodes are available."
 	notFound = `rpc error: code = NotFound desc = failed to pull and unpack image "r/i:1": failed to resolve reference "r/i:1": r/i:1: not found`
 )
@@ -66,8 +67,11 @@ func TestJudge_ExplainsAHost(t *testing.T) {
 		host Host
 		want verdict
 	}{
-		"unknown flag":      {exiting(unknownFlag), verdict{"after 9 restarts: apiserver exited: unknown flag: --no-such-flag. Correct", true}},
-		"invalid value":     {exiting(logTime + `level=fatal msg="Error: invalid cluster-cidr x: invalid CIDR address: x"`), verdict{": invalid cluster-cidr x", true}},
+		"unknown flag": {exiting(unknownFlag), verdict{"after 9 restarts: apiserver exited: unknown flag: --no-such-flag. Correct", true}},
+		"invalid value": {
+			exiting(logTime + `level=fatal msg="Error: invalid cluster-cidr x: invalid CIDR address: x"`),
+			verdict{": invalid cluster-cidr x", true},
+		},
 		"no memory cgroup":  {exiting(logTime + `level=fatal msg="Error: failed to find memory cgroup (v2)"`), verdict{"kernel settings", true}},
 		"unreachable peer":  {exiting(noServer), verdict{`last exited with: preparing server: failed to get CA certs: Get "https://192.0.2.10:6443/cacerts"`, false}},
 		"alternating exits": {exiting(noServer, unknownFlag), verdict{"last exited with: apiserver exited", false}},
@@ -84,19 +88,31 @@ func TestJudge_ExplainsAHost(t *testing.T) {
 		"an etcd without a commit":   {with(exiting(noIndex), func(h *Host) { h.FirstExit = noIndex }), verdict{"the cluster's keys: . Correct", true}},
 		"a server that has worked":   {with(exiting(noKeys), func(h *Host) { h.Bootstrapped = true }), verdict{"last exited with: preparing server", false}},
 		"waits for its turn": {
-			examined(facts{Service: "k3s", State: "activating", LastError: logTime + `level=info msg="Waiting for other members to finish joining etcd cluster: too many learner members"`}),
+			examined(facts{
+				Service: "k3s", State: "activating",
+				LastError: logTime + `level=info msg="Waiting for other members to finish joining etcd cluster: too many learner members"`,
+			}),
 			verdict{"The last error of K3s is: Waiting for other members", false},
 		},
-		"no bootstrap":   {Host{}, verdict{"has not reported a step", false}},
-		"user's command": {examined(facts{Steps: []string{"k3s-bootstrap: running preK3sCommands/001"}}), verdict{"a command of the spec: Running preK3sCommands/001", false}},
-		"slow script":    {examined(facts{Steps: []string{"k3s-bootstrap: running preK3sCommands/001"}, HasScriptFile: true}), verdict{"step: Downloading K3s' install script", false}},
+		"no bootstrap": {Host{}, verdict{"has not reported a step", false}},
+		"user's command": {
+			examined(facts{Steps: []string{"k3s-bootstrap: running preK3sCommands/001"}}),
+			verdict{"a command of the spec: Running preK3sCommands/001", false},
+		},
+		"slow script": {
+			examined(facts{Steps: []string{"k3s-bootstrap: running preK3sCommands/001"}, HasScriptFile: true}),
+			verdict{"step: Downloading K3s' install script", false},
+		},
 		"no DNS": {
 			examined(facts{Steps: []string{"curl: (6)", "k3s-bootstrap: cannot download the install script", "k3s-bootstrap: attempt 1 of"}}),
 			verdict{"cannot download the install script: the name cannot be resolved", false},
 		},
-		"no such version": {examined(facts{Steps: []string{"[INFO]  Downloading", "[ERROR]  Download failed", "k3s-bootstrap: attempt 1 of"}}), verdict{"version exists", false}},
-		"failed":          {examined(facts{Steps: []string{"k3s-bootstrap: FAILED"}}), verdict{"The bootstrap has failed", false}},
-		"no login":        {Host{LoginError: "Failed to connect"}, verdict{"cannot be examined: Failed to connect", false}},
+		"no such version": {
+			examined(facts{Steps: []string{"[INFO]  Downloading", "[ERROR]  Download failed", "k3s-bootstrap: attempt 1 of"}}),
+			verdict{"version exists", false},
+		},
+		"failed":   {examined(facts{Steps: []string{"k3s-bootstrap: FAILED"}}), verdict{"The bootstrap has failed", false}},
+		"no login": {Host{LoginError: "Failed to connect"}, verdict{"cannot be examined: Failed to connect", false}},
 	} {
 		t.Run(name, func(t *testing.T) { check(t, Evidence{Stage: FirstServer, Hosts: []Host{tc.host}}, tc.want) })
 	}
@@ -106,9 +122,12 @@ func TestJudge_ReportsActivity(t *testing.T) {
 	t.Parallel()
 	pulling := pod("capi-system", "manager")
 	for want, e := range map[string]Evidence{
-		"Copied 2.5 MB so far":                       {Stage: Upload, Hosts: []Host{examined(facts{Uploaded: 2_500_000})}},
-		"Downloading K3s: 31.0 MB so far":            {Stage: FirstServer, Hosts: []Host{examined(facts{Steps: []string{"[INFO]  Downloading"}, Downloaded: 31e6})}},
-		"Waiting for K3s to become ready":            {Stage: FirstServer, Hosts: []Host{examined(facts{Steps: []string{"[INFO]  Downloading", "k3s-bootstrap: waiting for k3s"}})}},
+		"Copied 2.5 MB so far":            {Stage: Upload, Hosts: []Host{examined(facts{Uploaded: 2_500_000})}},
+		"Downloading K3s: 31.0 MB so far": {Stage: FirstServer, Hosts: []Host{examined(facts{Steps: []string{"[INFO]  Downloading"}, Downloaded: 31e6})}},
+		"Waiting for K3s to become ready": {
+			Stage: FirstServer,
+			Hosts: []Host{examined(facts{Steps: []string{"[INFO]  Downloading", "k3s-bootstrap: waiting for k3s"}})},
+		},
 		"Pulling or importing images: 1.0 MB so far": {Stage: Providers, Hosts: []Host{examined(facts{Bootstrapped: true, Images: 1e6})}},
 		"Pulling the image r/i:1":                    {Stage: Providers, Pods: []corev1.Pod{pulling}, Events: events(pulling, `Pulling image "r/i:1"`)},
 	} {
@@ -131,9 +150,12 @@ func TestJudge_ExplainsWhyThisComputerCannotUseTheAPI(t *testing.T) {
 		"unresolved name":   {func(r *Route) { r.ToEndpoint = Unknown }, verdict{"request fails: failed", false}},
 		"proxy":             {func(r *Route) { r.Proxied = true }, verdict{"HTTPS_PROXY", false}},
 		"expired":           {func(r *Route) { r.Unconnected, r.Advice = false, "Move it" }, verdict{"Move it", false}},
-		"no endpoint":       {func(r *Route) { r.ServesEndpoint = false }, verdict{"nothing serves the endpoint 192.0.2.10:6443: . Check that the load balancer", false}},
-		"not ready":         {func(r *Route) { r.ServerReady = false }, verdict{"K3s is not ready on pi1", false}},
-		"no server":         {func(r *Route) { r.Server = "" }, verdict{"no server can be examined", false}},
+		"no endpoint": {
+			func(r *Route) { r.ServesEndpoint = false },
+			verdict{"nothing serves the endpoint 192.0.2.10:6443: . Check that the load balancer", false},
+		},
+		"not ready": {func(r *Route) { r.ServerReady = false }, verdict{"K3s is not ready on pi1", false}},
+		"no server": {func(r *Route) { r.Server = "" }, verdict{"no server can be examined", false}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			check(t, Evidence{Stage: API, Endpoint: "192.0.2.10:6443", Route: new(with(blocked, tc.change))}, tc.want)
@@ -155,7 +177,8 @@ func node(notReady string, taints ...string) corev1.Node {
 
 // pod returns a Pod of a Deployment. In the namespace capi-system, it belongs to Cluster API.
 func pod(namespace, name string) corev1.Pod {
-	p := corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, GenerateName: name + "-1-", Labels: map[string]string{"pod-template-hash": "1"}}}
+	labels := map[string]string{"pod-template-hash": "1"}
+	p := corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, GenerateName: name + "-1-", Labels: labels}}
 	if namespace == "capi-system" {
 		p.Labels["cluster.x-k8s.io/provider"] = "cluster-api"
 	}
@@ -163,7 +186,8 @@ func pod(namespace, name string) corev1.Pod {
 }
 
 func waiting(p corev1.Pod, reason string) corev1.Pod {
-	p.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: "c", Image: "r/i:1", State: corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: reason}}}}
+	state := corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: reason}}
+	p.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: "c", Image: "r/i:1", State: state}}
 	return p
 }
 
@@ -225,16 +249,27 @@ func TestJudge_ExplainsNodesAndPods(t *testing.T) {
 		"crash":              {crash("Error", "starting", "Error: no DNS", "bye"), verdict{"status 1, after 0 restarts: Error: no DNS", false}},
 		"out of memory":      {crash("OOMKilled"), verdict{"out of memory", false}},
 		"sandbox": {
-			with(installing(node(""), waiting(manager, "ContainerCreating")), func(e *Evidence) { e.Events = events(manager, "Failed to create pod sandbox: no pause") }),
+			with(installing(node(""), waiting(manager, "ContainerCreating")), func(e *Evidence) {
+				e.Events = events(manager, "Failed to create pod sandbox: no pause")
+			}),
 			verdict{"Failed to create pod sandbox: no pause", false},
 		},
-		"taint":            {installing(node("", "dedicated"), pending(tainted)), verdict{"scheduled: 0/1 nodes are available: 1 node(s) had untolerated taint(s). Compare", true}},
-		"taint in 1.31":    {installing(node("", "a.b/c"), pending("0/1 nodes are available: 1 node(s) had untolerated taint {a.b/c: }. preemption: none")), verdict{"Compare", true}},
+		"taint": {
+			installing(node("", "dedicated"), pending(tainted)),
+			verdict{"scheduled: 0/1 nodes are available: 1 node(s) had untolerated taint(s). Compare", true},
+		},
+		"taint in 1.31": {
+			installing(node("", "a.b/c"), pending("0/1 nodes are available: 1 node(s) had untolerated taint {a.b/c: }. preemption: none")),
+			verdict{"Compare", true},
+		},
 		"temporary taint":  {installing(node("", "node.cilium.io/agent-not-ready"), pending(tainted)), verdict{"cannot be scheduled", false}},
 		"more Nodes later": {with(installing(node(""), pending(tainted)), func(e *Evidence) { e.IsAlone = false }), verdict{"cannot be scheduled", false}},
 		"replaced Pod":     {installing(node(""), pending(tainted), replacement), verdict{}},
-		"no memory":        {installing(node(""), pending("0/2 nodes are available: 1 Insufficient memory, 1 node(s) had untolerated taint(s).")), verdict{"larger host", false}},
-		"no plugin":        {installing(node(noPlugin), with(kubeVIP, onHost)), verdict{"Node pi1 has no network plugin", true}},
+		"no memory": {
+			installing(node(""), pending("0/2 nodes are available: 1 Insufficient memory, 1 node(s) had untolerated taint(s).")),
+			verdict{"larger host", false},
+		},
+		"no plugin": {installing(node(noPlugin), with(kubeVIP, onHost)), verdict{"Node pi1 has no network plugin", true}},
 		"plugin's Helm job": {
 			installing(node(noPlugin), with(pod("kube-system", "helm-install-cilium"), onHost)), verdict{"Node pi1 is not ready: container runtime network", false},
 		},

@@ -22,7 +22,8 @@ var (
 	absentImage = regexp.MustCompile(`(failed to resolve (image|reference "[^"]*"): \S+|no match for platform in manifest( \S+)?): not found$`)
 
 	// excludedByNodes matches the scheduler's message if only taints and labels exclude the Nodes. Free resources can change.
-	excludedByNodes = regexp.MustCompile(`^0/\d+ nodes are available: (\d+ node\(s\) (had untolerated taint(\(s\)| \{[^}]*\})|didn't match Pod's node affinity/selector)(, |\.))+( |$)`)
+	excludedByNodes = regexp.MustCompile(`^0/\d+ nodes are available: ` +
+		`(\d+ node\(s\) (had untolerated taint(\(s\)| \{[^}]*\})|didn't match Pod's node affinity/selector)(, |\.))+( |$)`)
 
 	errorLine = regexp.MustCompile(`(?i)error|fatal|panic|^[EF]\d{4} `)
 )

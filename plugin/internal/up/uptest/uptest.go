@@ -38,13 +38,16 @@ var OwnPlacements = map[string]func(*corev1.PodSpec){
 	"a Node":         func(pod *corev1.PodSpec) { pod.NodeName = "worker" },
 	"a node affinity, as in a DaemonSet": func(pod *corev1.PodSpec) {
 		terms := []corev1.NodeSelectorTerm{{MatchExpressions: []corev1.NodeSelectorRequirement{{Key: "edge", Operator: corev1.NodeSelectorOpExists}}}}
-		pod.Affinity = &corev1.Affinity{NodeAffinity: &corev1.NodeAffinity{RequiredDuringSchedulingIgnoredDuringExecution: &corev1.NodeSelector{NodeSelectorTerms: terms}}}
+		required := &corev1.NodeSelector{NodeSelectorTerms: terms}
+		pod.Affinity = &corev1.Affinity{NodeAffinity: &corev1.NodeAffinity{RequiredDuringSchedulingIgnoredDuringExecution: required}}
 	},
 	"an affinity": func(pod *corev1.PodSpec) {
-		pod.Affinity = &corev1.Affinity{PodAffinity: &corev1.PodAffinity{RequiredDuringSchedulingIgnoredDuringExecution: []corev1.PodAffinityTerm{{TopologyKey: "a"}}}}
+		terms := []corev1.PodAffinityTerm{{TopologyKey: "a"}}
+		pod.Affinity = &corev1.Affinity{PodAffinity: &corev1.PodAffinity{RequiredDuringSchedulingIgnoredDuringExecution: terms}}
 	},
 	"an anti-affinity": func(pod *corev1.PodSpec) {
-		pod.Affinity = &corev1.Affinity{PodAntiAffinity: &corev1.PodAntiAffinity{RequiredDuringSchedulingIgnoredDuringExecution: []corev1.PodAffinityTerm{{TopologyKey: "a"}}}}
+		terms := []corev1.PodAffinityTerm{{TopologyKey: "a"}}
+		pod.Affinity = &corev1.Affinity{PodAntiAffinity: &corev1.PodAntiAffinity{RequiredDuringSchedulingIgnoredDuringExecution: terms}}
 	},
 	"the host's network": func(pod *corev1.PodSpec) { pod.HostNetwork = true },
 	"a host port":        func(pod *corev1.PodSpec) { pod.Containers[0].Ports[0].HostPort = 80 },
@@ -56,6 +59,8 @@ var OwnPlacements = map[string]func(*corev1.PodSpec){
 	},
 }
 
+const serverLabel = "node-role.kubernetes.io/control-plane"
+
 // NewTraefik returns Traefik's Deployment as K3s installs it.
 func NewTraefik() *appsv1.Deployment {
 	labels := map[string]string{"app": "traefik"}
@@ -66,7 +71,7 @@ func NewTraefik() *appsv1.Deployment {
 			Spec: corev1.PodSpec{
 				ServiceAccountName: "traefik",
 				NodeSelector:       map[string]string{corev1.LabelOSStable: "linux"},
-				Tolerations:        []corev1.Toleration{{Key: "node-role.kubernetes.io/control-plane", Operator: corev1.TolerationOpExists, Effect: corev1.TaintEffectNoSchedule}},
+				Tolerations:        []corev1.Toleration{{Key: serverLabel, Operator: corev1.TolerationOpExists, Effect: corev1.TaintEffectNoSchedule}},
 				Containers:         []corev1.Container{{Name: "traefik", Image: "traefik", Ports: []corev1.ContainerPort{{ContainerPort: 80}}}},
 				Volumes:            []corev1.Volume{{Name: "data", VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}}},
 			},
