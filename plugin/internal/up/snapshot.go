@@ -71,7 +71,10 @@ func isEncrypted(name string) bool {
 // savedAt returns the time in the name of a snapshot in the bucket, or the zero time.
 func (s snapshotSource) savedAt() time.Time {
 	name := strings.TrimSuffix(s.onHost, ".zip")
-	seconds, err := strconv.ParseInt(name[strings.LastIndex(name, "-")+1:], 10, 64)
+	if _, last, found := strings.CutLast(name, "-"); found {
+		name = last
+	}
+	seconds, err := strconv.ParseInt(name, 10, 64)
 	if err != nil {
 		return time.Time{}
 	}

@@ -99,7 +99,8 @@ for _ in 1 2 3; do echo 'time="now" level=fatal msg="Error: failed to reconcile 
 
 	h.Remove("/test/broken")
 	s.up(createOnOneHost)
-	assert.NotContains(t, s.read("lab.log"), s.token()[strings.LastIndex(s.token(), ":")+1:])
+	_, password, _ := strings.CutLast(":"+s.token(), ":")
+	assert.NotContains(t, s.read("lab.log"), password)
 }
 
 func TestUp_ShowsASlowDownloadAndKeepsWaiting(t *testing.T) {

@@ -24,6 +24,7 @@ func (c *Client) ExplainAPIError(err error) error {
 // AdviceForAPIError returns the remedy for the error of a request with the cluster's kubeconfig, or "" if none is known.
 func (c *Client) AdviceForAPIError(err error) string {
 	invalid, isInvalid := errors.AsType[x509.CertificateInvalidError](err)
+	_, isUntrusted := errors.AsType[x509.UnknownAuthorityError](err)
 	switch {
 	case err == nil:
 		return ""
@@ -31,7 +32,7 @@ func (c *Client) AdviceForAPIError(err error) string {
 		return fmt.Sprintf("If %s has expired, move it away", c.Files.KubeconfigFile())
 	case isInvalid && invalid.Reason == x509.Expired:
 		return "Check the clocks of this computer and of the servers. If they are correct, restart K3s, which renews its certificate"
-	case errors.As(err, new(x509.UnknownAuthorityError)):
+	case isUntrusted:
 		return "Check that no other cluster, device or proxy responds at the endpoint"
 	case strings.Contains(err.Error(), "proxyconnect"):
 		return "This computer uses a proxy. Add the endpoint's host to NO_PROXY, or unset HTTPS_PROXY"

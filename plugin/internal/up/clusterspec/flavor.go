@@ -98,7 +98,11 @@ func parseEndpoint(text string) (endpoint k3s.Endpoint, _ error) {
 		return endpoint, nil
 	}
 	endpoint.Host = strings.ToLower(strings.TrimSuffix(host, "."))
-	isMistypedAddress := strings.Trim(endpoint.Host[strings.LastIndex(endpoint.Host, ".")+1:], "0123456789") == ""
+	_, lastLabel, hasDot := strings.CutLast(endpoint.Host, ".")
+	if !hasDot {
+		lastLabel = endpoint.Host
+	}
+	isMistypedAddress := strings.Trim(lastLabel, "0123456789") == ""
 	if isMistypedAddress || endpoint.Host == "localhost" || len(validation.IsDNS1123Subdomain(endpoint.Host)) > 0 {
 		return endpoint, invalid
 	}

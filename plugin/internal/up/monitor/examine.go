@@ -251,11 +251,12 @@ func (x *examiner) probe(ctx context.Context, h *access.Host, address string) st
 	limited, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
 	conn, err := x.dial(limited, h, address)
+	_, isUnresolved := errors.AsType[*net.DNSError](err)
 	switch {
 	case err == nil:
 		_ = conn.Close()
 		return stall.Connected
-	case ctx.Err() != nil || errors.As(err, new(*net.DNSError)):
+	case ctx.Err() != nil || isUnresolved:
 		return stall.Unknown
 	case limited.Err() != nil:
 		return stall.Dropped

@@ -97,7 +97,11 @@ func (o *clusterctlOutput) endLine() {
 		return
 	}
 	if len(line) > maxClusterctlLine {
-		line = line[:strings.LastIndex(line[:maxClusterctlLine], " ")+1] + "..."
+		words, _, hasSpace := strings.CutLast(line[:maxClusterctlLine], " ")
+		line = "..."
+		if hasSpace {
+			line = words + " ..."
+		}
 	}
 	line = p.Secrets.Text(line)
 	if o.lines++; o.lines <= maxLoggedLines {
