@@ -115,8 +115,10 @@ func (r *run) encryptionOf(live *livecluster.State) (*encrypt.Procedure, error) 
 	}
 	slices.SortFunc(procedure.Servers, func(a, b encrypt.Server) int { return cmp.Compare(a.Name, b.Name) })
 	procedure.Await = func(ctx context.Context, state string, attempt func() error) error {
-		// The procedure can outlast a reservation. A server that does not respond fails the attempt too.
-		_ = r.reservations.Reserve(ctx, r.hosts.Servers())
+		// The procedure can outlast a reservation.
+		if err := r.reservations.Reserve(ctx, r.hosts.Servers()); err != nil {
+			return fmt.Errorf("the encryption of the Secrets has stopped, because the servers' reservations could not be renewed:\n%w\n%s", err, r.resumeAdvice())
+		}
 		return r.await(ctx, state, attempt)
 	}
 	return procedure, nil
