@@ -200,5 +200,5 @@ func (r *run) resumeAdvice() string {
 	return advice
 }
 
-// NamesHosts reports whether the command line has hosts. Otherwise they come from the backup.
+// namesHosts reports whether the command line has hosts. Otherwise they come from the backup.
 func (o *options) namesHosts() bool { return len(o.servers)+len(o.workers) > 0 }

@@ -95,7 +95,7 @@ func (r *run) startRestoredServer(ctx context.Context) error {
 	})
 }
 
-// bootstrap calls meanwhile while it waits. WayOut ends the error of a failed bootstrap.
+// bootstrap calls meanwhile while it waits. wayOut ends the error of a failed bootstrap.
 func (r *run) bootstrap(ctx context.Context, meanwhile func(), wayOut string) error {
 	b := r.blueprint
 	machine, first := r.hosts.First(r.blueprint)

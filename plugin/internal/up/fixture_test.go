@@ -196,7 +196,7 @@ func (s *site) systems() systems {
 	}
 }
 
-// ServerCA returns the CA of the first bootstrapped host. A restored server would take it from the snapshot.
+// serverCA returns the CA of the first bootstrapped host. A restored server would take it from the snapshot.
 func (s *site) serverCA(ctx context.Context, _ k3s.Endpoint) []byte {
 	for _, h := range s.hosts {
 		if !s.running.Load() || !files.Exists(h.Path("/etc/cluster-api/k3s/done")) {

@@ -54,7 +54,7 @@ func (r *run) finishKeyReplacement(ctx context.Context) error {
 	return r.revokeStaleKeys(ctx)
 }
 
-// RevokeStaleKeys follows a backup, so the newest backup always has a key that works.
+// revokeStaleKeys follows a backup, so the newest backup always has a key that works.
 func (r *run) revokeStaleKeys(ctx context.Context) error {
 	// A recovery from a different directory has not replaced the snapshot's objects yet.
 	if metav1.HasAnnotation(r.live.Cluster.ObjectMeta, files.RecoveringAnnotation) {

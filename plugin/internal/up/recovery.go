@@ -80,7 +80,7 @@ type recoveryPlanner struct {
 	// newest is the cluster's newest backup, or nil.
 	blueprint, newest *files.Blueprint
 	hosts             access.Hosts
-	// NamesHosts is false if the hosts come from the backup.
+	// namesHosts is false if the hosts come from the backup.
 	namesHosts bool
 	providers  providers.Source
 	progress   *progress.Printer

@@ -29,7 +29,7 @@ type run struct {
 	// removed is the backup of the failed creation that this one replaces, or nil.
 	removed *files.Blueprint
 
-	// EndpointOwner is the server whose own address is the endpoint of a new cluster, or empty.
+	// endpointOwner is the server whose own address is the endpoint of a new cluster, or empty.
 	endpointOwner string
 
 	// source is the snapshot of --snapshot, or the zero value.

@@ -50,7 +50,7 @@ type systems struct {
 	// cache is the user's directory for caches, or empty.
 	cache string
 
-	// ServerCA returns nil if no K3s server responds at the endpoint.
+	// serverCA returns nil if no K3s server responds at the endpoint.
 	serverCA func(context.Context, k3s.Endpoint) []byte
 
 	// terminal returns the terminal for the prompts of ssh, or nil. Without this function, ssh makes no logins.

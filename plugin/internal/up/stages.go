@@ -26,7 +26,7 @@ func (r *run) watch(ctx context.Context, stage stall.Stage, phase func(context.C
 	}.Watch(ctx, phase)
 }
 
-// WayOut returns a function that says how to get a different spec. It advises erasing only a server that is still alone.
+// wayOut returns a function that says how to get a different spec. It advises erasing only a server that is still alone.
 func wayOut(m mode, name string) func(stall.Evidence) string {
 	return func(e stall.Evidence) string {
 		switch {

@@ -25,8 +25,6 @@ import (
 // registers with a taint, and K3s is stopped on the workers, so that no Node can run a provider until the objects are deleted. The taint
 // is removed last, and tells a later call whether that has happened.
 
-// These mark a recovery until the stale objects of its snapshot are deleted.
-
 // removeStaleObjects deletes the snapshot's copy of the cluster, and then lets Pods run again.
 func (r *run) removeStaleObjects(ctx context.Context) error {
 	machine, first := r.hosts.First(r.blueprint)

@@ -11,7 +11,7 @@ import (
 	"github.com/capk3s/capk3s/plugin/internal/up/providers"
 )
 
-// The methods in this file give each step its inputs. A step gets copies, so it cannot change the fields of the run.
+// The methods in this file give each step its inputs. A step reaches only those, and none of the other fields of the run.
 
 // step returns a phase that takes its inputs when it starts, because earlier phases produce them.
 func step[Inputs any](inputs func() Inputs, do func(Inputs, context.Context) error) func(context.Context) error {

@@ -33,7 +33,7 @@ type Comparison struct {
 	// Manifest and Version are flags, and may be empty.
 	Manifest, Version string
 	Stdin             io.Reader
-	// Kubeconfig is the file of client, which is nil if that is missing.
+	// Kubeconfig is the file of Client, which is nil if that is missing.
 	Kubeconfig string
 	Client     *target.Management
 	Progress   *progress.Printer

@@ -31,7 +31,7 @@ const SnapshotsHaveKeys = "Its snapshots on the servers and in a bucket are as s
 
 // Request has the arguments that describe a new cluster.
 type Request struct {
-	// Namespace, manifest, endpoint and version are flags, and may be empty.
+	// Namespace, Manifest, Endpoint and Version are flags, and may be empty.
 	Name, Namespace, Manifest, Endpoint, Version string
 	Hosts                                        access.Hosts
 	// HasBuild is true if the plugin comes from "make up".

@@ -215,6 +215,7 @@ func (b *Blueprint) Kubeconfig(ctx context.Context) ([]byte, error) {
 // SourceAnnotation is on the first KThreesSSHMachine of a recovery. It has the checksum of the backup from which the recovery was planned.
 const SourceAnnotation = "infrastructure.cluster.x-k8s.io/k3s-recovery-source"
 
+// These mark a recovery until the stale objects of its snapshot are deleted.
 const (
 	RecoveryTaint  = "infrastructure.cluster.x-k8s.io/k3s-recovering"
 	RecoveryDropIn = "/etc/rancher/k3s/config.yaml.d/zz-recovery.yaml"

@@ -108,7 +108,7 @@ func (a HostAdder) addHost(ctx context.Context, h *access.Host, live *livecluste
 	return nil
 }
 
-// HasMoved reports whether a new object stands for a host that had a different address, as the Secret that it has left shows.
+// hasMoved reports whether a new object stands for a host that had a different address, as the Secret that it has left shows.
 func (a HostAdder) hasMoved(ctx context.Context, h *access.Host, object *infrav1.KThreesSSHHost) (bool, error) {
 	secret := &corev1.Secret{}
 	if err := a.Client.Get(ctx, client.ObjectKey{Namespace: object.Namespace, Name: object.Spec.SecretName}, secret); err != nil {

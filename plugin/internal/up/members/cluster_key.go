@@ -83,7 +83,7 @@ func (k KeyStore) Adopt(ctx context.Context) (isReplacing bool, err error) {
 	return isReplacing, err
 }
 
-// KeepsKey decides [access.Host.KeepsKey], and prints the reason. object and secret are nil if they do not exist.
+// keepsKey decides [access.Host.KeepsKey], and prints the reason. object and secret are nil if they do not exist.
 func (k KeyStore) keepsKey(h *access.Host, object *infrav1.KThreesSSHHost, secret, clusterKey *corev1.Secret) bool {
 	if object == nil {
 		return false

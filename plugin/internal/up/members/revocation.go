@@ -56,7 +56,7 @@ func staleKeys(b *files.Blueprint, recorded *files.Authorizations) (due []revoca
 // Revoker removes the SSH keys that a cluster no longer uses from its hosts, and from those that have left.
 type Revoker struct {
 	Name string
-	// Written is the backup that the command has just written, and live is the cluster's state at that time.
+	// Written is the backup that the command has just written, and Live is the cluster's state at that time.
 	Written *files.Blueprint
 	Live    *livecluster.State
 	// NamesHosts is false for a plain backup, which may run without the user's own key.

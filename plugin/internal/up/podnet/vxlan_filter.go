@@ -23,9 +23,9 @@ import (
 type VXLANFilter struct {
 	Name      string
 	Blueprint *files.Blueprint
-	// Hosts are those of the command. A failure is an error only on those that are also in required.
+	// Hosts are those of the command. A failure is an error only on those that are also in Required.
 	Hosts, Required access.Hosts
-	// IsRunning is true if the cluster has its own objects, which client then reads.
+	// IsRunning is true if the cluster has its own objects, which Client then reads.
 	IsRunning bool
 	Client    *target.Management
 	Access    *access.Client

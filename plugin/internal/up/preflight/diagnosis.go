@@ -99,7 +99,7 @@ func (s survey) diagnose() Diagnosis {
 		names(withoutData), output.ShellWords(s.cluster, "--snapshot", cmp.Or(s.snapshot, "SNAPSHOT")))}
 }
 
-// Diagnose logs in to the servers of the command line and of the backup. NewestSnapshot is the file to suggest for a recovery, or "".
+// Diagnose logs in to the servers of the command line and of the backup. newestSnapshot is the file to suggest for a recovery, or "".
 func Diagnose(ctx context.Context, b *files.Blueprint, servers access.Hosts, logins *access.Client, newestSnapshot string) Diagnosis {
 	s := survey{cluster: b.Cluster.Name, endpoint: k3s.EndpointOf(b.Cluster), servers: map[serverState][]string{}, snapshot: newestSnapshot}
 	away := func(name string, err error) {

@@ -40,7 +40,7 @@ func (p Purpose) isNew(h *access.Host, b *files.Blueprint) bool {
 type HostChecks struct {
 	Purpose Purpose
 	Hosts   access.Hosts
-	// Newest is the cluster's newest backup, or nil. It can differ from blueprint.
+	// Newest is the cluster's newest backup, or nil. It can differ from Blueprint.
 	Blueprint, Newest *files.Blueprint
 	Source            providers.Source
 	Progress          *progress.Printer

@@ -16,7 +16,7 @@ import (
 	"github.com/capk3s/capk3s/plugin/internal/up/livecluster"
 )
 
-// ServerPool has the hosts that can run the providers, now or after a replacement.
+// serverPool has the hosts that can run the providers, now or after a replacement.
 type serverPool struct {
 	// named are the servers of the command. unnamed are the cluster's other servers and spares, and secrets has their logins.
 	named   []*access.Host

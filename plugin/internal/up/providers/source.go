@@ -16,7 +16,7 @@ import (
 
 // Source is where the K3s providers come from: a release, or a build of "make up".
 type Source struct {
-	// Name is the cluster's. Release is the plugin's version, and build is the directory that "make up" has written, or empty.
+	// Name is the cluster's. Release is the plugin's version, and Build is the directory that "make up" has written, or empty.
 	Name, Release, Build string
 	// NeedsBuild is true if the cluster's spec imports the image of a build.
 	NeedsBuild bool
