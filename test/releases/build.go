@@ -30,7 +30,7 @@ type Build struct {
 	Operator string
 	// Plugin is the path of the clusterctl plugin, taken from the release files.
 	Plugin string
-	// RolloutPlugin is the path of clusterctl-rollout, which is a plain binary among the release files. It is empty before v0.6.1.
+	// RolloutPlugin is the path of clusterctl-rollout, also from the release files. It is empty before v0.6.1.
 	RolloutPlugin string
 }
 
@@ -41,7 +41,7 @@ func (r Release) Build(ctx context.Context) (*Build, error) {
 	if err != nil {
 		return nil, err
 	}
-	dir, err := r.cached("build", func(dir string) error { return r.build(ctx, source, dir) })
+	dir, err := r.cached("binaries", func(dir string) error { return r.build(ctx, source, dir) })
 	if err != nil {
 		return nil, fmt.Errorf("building release %s: %w", r.Version, err)
 	}
@@ -50,7 +50,7 @@ func (r Release) Build(ctx context.Context) (*Build, error) {
 		Operator: filepath.Join(dir, operatorName), Plugin: filepath.Join(dir, pluginName),
 	}
 	if r.AtLeast("v0.6.1") {
-		build.RolloutPlugin = filepath.Join(build.FilesDir, rolloutName+"-"+runtime.GOOS+"-"+runtime.GOARCH)
+		build.RolloutPlugin = filepath.Join(dir, rolloutName)
 	}
 	return build, nil
 }
@@ -79,11 +79,18 @@ func (r Release) build(ctx context.Context, source, dir string) error {
 		"--version="+r.Version, "--image="+Image, "--out="+files, "--plugin-platforms="+runtime.GOOS+"/"+runtime.GOARCH); err != nil {
 		return err
 	}
-	// v0.1.0 publishes the plugin as a plain binary, and later releases as an archive.
-	plugin := filepath.Join(files, pluginName+"-"+runtime.GOOS+"-"+runtime.GOARCH)
-	if _, err := os.Stat(plugin + ".tar.gz"); err != nil {
-		return os.Link(plugin, filepath.Join(dir, pluginName))
+	if err := unpackPlugin(ctx, dir, pluginName); err != nil || !r.AtLeast("v0.6.1") {
+		return err
 	}
-	_, err := run(ctx, dir, nil, "tar", "-x", "-z", "--no-same-owner", "-f", plugin+".tar.gz", pluginName)
+	return unpackPlugin(ctx, dir, rolloutName)
+}
+
+// unpackPlugin puts a plugin from the release files into dir. Some releases publish a plugin only as a plain binary.
+func unpackPlugin(ctx context.Context, dir, name string) error {
+	plugin := filepath.Join(dir, filesName, name+"-"+runtime.GOOS+"-"+runtime.GOARCH)
+	if _, err := os.Stat(plugin + ".tar.gz"); err != nil {
+		return os.Link(plugin, filepath.Join(dir, name))
+	}
+	_, err := run(ctx, dir, nil, "tar", "-x", "-z", "--no-same-owner", "-f", plugin+".tar.gz", name)
 	return err
 }
