@@ -24,7 +24,7 @@ type result struct {
 	SnapshotsInBucket bool `json:"snapshotsInBucket"`
 
 	// Access is nil if kubectl reaches the API with the kubeconfig alone.
-	Access *access.KubectlAccess `json:"access,omitempty"`
+	Access *access.APIAccess `json:"access,omitempty"`
 
 	// ready is false if the command has not waited for the cluster.
 	ready bool

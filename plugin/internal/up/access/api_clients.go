@@ -153,10 +153,10 @@ func (c *Client) relayToEndpoint(ctx context.Context, listener net.Listener, end
 }
 
 // DescribeAccess returns nil if kubectl needs only the kubeconfig.
-func (c *Client) DescribeAccess() *KubectlAccess {
+func (c *Client) DescribeAccess() *APIAccess {
 	exceptions := cmp.Or(os.Getenv("NO_PROXY"), os.Getenv("no_proxy"))
 	if gateway := c.route.preferredGateway(); gateway != nil {
-		access := &KubectlAccess{Tunnel: gateway.sshCommand("-S", "none", "-N", "-D", socksAddress), Environment: "HTTPS_PROXY=socks5://" + socksAddress}
+		access := &APIAccess{Tunnel: gateway.sshCommand("-S", "none", "-N", "-D", socksAddress), Environment: "HTTPS_PROXY=socks5://" + socksAddress}
 		if exceptions != "" {
 			access.Environment += " NO_PROXY= no_proxy="
 		}
@@ -167,11 +167,11 @@ func (c *Client) DescribeAccess() *KubectlAccess {
 	if c.route.bypassed == "" {
 		return nil
 	}
-	return &KubectlAccess{Environment: "NO_PROXY=" + output.ShellWords(strings.TrimPrefix(exceptions+","+c.route.bypassed, ","))}
+	return &APIAccess{Environment: "NO_PROXY=" + output.ShellWords(strings.TrimPrefix(exceptions+","+c.route.bypassed, ","))}
 }
 
-// KubectlAccess is what kubectl needs beside the kubeconfig.
-type KubectlAccess struct {
+// APIAccess is what kubectl needs beside the kubeconfig.
+type APIAccess struct {
 	// Tunnel is a command that must keep running, or empty.
 	Tunnel string `json:"tunnel,omitempty"`
 
