@@ -70,7 +70,7 @@ func TestUp_WithoutHostsOnlyWritesABackupAndASnapshot(t *testing.T) {
 
 	systems := s.systems()
 	systems.clusterctl = nil
-	output, err := s.execute((&run{session: session{systems: systems}}).command, "", "", "")
+	output, err := s.execute((&run{systems: systems}).command, "", "", "")
 	require.NoError(t, err, output)
 	assert.Equal(t, withChecksum("newer data"), s.decrypt(files.SnapshotBeside(s.backups()[2])))
 	env.Refresh(t, workers)

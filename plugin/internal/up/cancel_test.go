@@ -157,7 +157,7 @@ func TestDown_ErasesTheDataThatARecoveryHasSetAside(t *testing.T) {
 			s.hosts[0].Run("sh", "/var/lib/cluster-api-k3s/cleanup.sh", "--force")
 			other := s.systems()
 			other.directory = t.TempDir()
-			_, err := s.execute((&run{session: session{systems: other}}).command, "-f ./lab.yaml --servers pi1", "", "")
+			_, err := s.execute((&run{systems: other}).command, "-f ./lab.yaml --servers pi1", "", "")
 			require.ErrorContains(t, err, "data that a recovery has set aside")
 		}
 		output, err := s.down("y\n")

@@ -44,7 +44,7 @@ type options struct {
 
 // Command returns the command "up". release is the plugin's version.
 func Command(c *cli.Env, release string) *cobra.Command {
-	return (&run{options: options{release: release}}).command(c)
+	return (&run{release: release}).command(c)
 }
 
 func (r *run) command(c *cli.Env) *cobra.Command {

@@ -9,7 +9,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
@@ -87,7 +86,7 @@ func TestReportDifferences_NamesTheCommandThatAppliesTheChange(t *testing.T) {
 		assert.NotRegexp(t, "-password|Zmlyc3Qt|c2Vjb25k", report, name)
 	}
 
-	workers := &clusterv1.MachineDeployment{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: "lab-md-0"}}
+	workers := &clusterv1.MachineDeployment{Namespace: s.namespace, Name: "lab-md-0"}
 	require.NoError(t, livecluster.MergePatch(t.Context(), env.Client, workers, `{"spec":{"template":{"spec":{"version":"v1.35.0+k3s1"}}}}`))
 	const workersAreBehind = "The version of the workers of MachineDeployment lab-md-0 is v1.35.0+k3s1. To upgrade"
 	assert.Contains(t, s.differences("--version "+clusterspec.DefaultVersion), workersAreBehind)

@@ -10,7 +10,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/util/cert"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
@@ -158,7 +157,7 @@ func TestDown_NamesTheOtherClustersWhoseKeysItDestroys(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, 1)
 	s.up("-f ./lab.yaml --servers pi1")
-	shop := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace(t), Name: "shop"}, Spec: clusterv1.ClusterSpec{Paused: new(true)}}
+	shop := &clusterv1.Cluster{Namespace: env.Namespace(t), Name: "shop", Spec: clusterv1.ClusterSpec{Paused: new(true)}}
 	env.Create(t, shop)
 	output, _ := s.down("n\n")
 	assert.Regexp(t, "DESTROYS the token and the CAs of these Clusters.*"+shop.Namespace+"/shop", output)
@@ -174,7 +173,7 @@ func TestBelongsTo_DistinguishesClustersWhoseCAsShareARoot(t *testing.T) {
 	sibling := parseCertificates(t, b.Data("lab-etcd", corev1.TLSCertKey))[0]
 	bundle, err := cert.EncodeCertificates(sibling, own[len(own)-1])
 	require.NoError(t, err)
-	h := &access.Host{Report: hostops.Report{Claim: "newer than the backup"}, Description: hostops.Description{ServerCA: bundle}}
+	h := &access.Host{Report: hostops.Report{Claim: "newer than the backup"}, ServerCA: bundle}
 	assert.True(t, h.BelongsTo(b), "a generated root belongs to one cluster, whose CAs may have been rotated")
 
 	b.Remove("Secret", "lab-root")
@@ -192,7 +191,7 @@ func TestDown_ChangesNothingInADryRunOrAfterItsTimeout(t *testing.T) {
 	s.interrupt("-f ./lab.yaml --servers pi1", "Started the first server")
 	hosts, files := s.hostFiles(), s.files()
 	down := func(arguments string) (string, error) {
-		return s.execute((&teardown{session: session{systems: s.systems()}}).command, arguments, "y\n", "")
+		return s.execute((&teardown{systems: s.systems()}).command, arguments, "y\n", "")
 	}
 
 	output, err := down("--dry-run --yes")
@@ -214,7 +213,7 @@ func TestDown_CreatesNoLockFileInADryRun(t *testing.T) {
 	s.interrupt("-f ./lab.yaml --servers pi1", "Started the first server")
 	require.NoError(t, os.Remove(s.path(".lab.lock")))
 
-	output, err := s.execute((&teardown{session: session{systems: s.systems()}}).command, "--dry-run", "", "")
+	output, err := s.execute((&teardown{systems: s.systems()}).command, "--dry-run", "", "")
 	require.NoError(t, err, output)
 	assert.NoFileExists(t, s.path(".lab.lock"))
 }
@@ -227,7 +226,7 @@ func TestDown_PrintsJSONAndFailsInADryRunIfAHostIsUnreachable(t *testing.T) {
 	var printed strings.Builder
 	command := func(c *cli.Env) *cobra.Command {
 		c.Out, c.Output = &printed, cli.JSON
-		return (&teardown{session: session{systems: s.systems()}}).command(c)
+		return (&teardown{systems: s.systems()}).command(c)
 	}
 
 	output, err := s.execute(command, "--dry-run", "", "")
@@ -240,7 +239,7 @@ func TestDown_StartsItsTimeoutAfterThePrompt(t *testing.T) {
 	s := newSite(t, 1)
 	s.interrupt("-f ./lab.yaml --servers pi1", "Started the first server")
 
-	output, err := s.execute((&teardown{session: session{systems: s.systems()}}).command, "--timeout 1ns", "n\n", "")
+	output, err := s.execute((&teardown{systems: s.systems()}).command, "--timeout 1ns", "n\n", "")
 	assert.ErrorContains(t, err, "you did not confirm", output)
 }
 

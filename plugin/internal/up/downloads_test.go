@@ -39,7 +39,7 @@ func TestUp_FetchesEveryManifestWithTheRealClusterctlBeforeAnyChange(t *testing.
 	t.Parallel()
 	binary, s := programs.Require(t, "clusterctl"), newSite(t, 1)
 	up := func(arguments string) (string, error) {
-		r := &run{session: session{systems: s.systems()}}
+		r := &run{systems: s.systems()}
 		r.clusterctl = func(ctx context.Context, args ...string) error {
 			cmd := exec.CommandContext(ctx, binary, args...)
 			cmd.Env = []string{"HOME=" + s.directory, "CLUSTERCTL_DISABLE_VERSIONCHECK=true"}

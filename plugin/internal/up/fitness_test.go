@@ -37,7 +37,7 @@ func TestUp_RefusesAServerWithoutAReleasedImage(t *testing.T) {
 	s := newSite(t, 2)
 	s.hosts[1].Tool("uname", "if [ $1 = -m ]; then echo armv7l; else echo pi2; fi")
 	preview := func(arguments string) error {
-		r := &run{session: session{systems: s.systems()}, options: options{release: "v0.10.0"}}
+		r := &run{systems: s.systems(), release: "v0.10.0"}
 		r.build = ""
 		_, err := s.execute(r.command, "--dry-run "+arguments, "", "")
 		return err

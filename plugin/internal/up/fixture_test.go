@@ -261,7 +261,7 @@ func (s *site) upUntil(arguments, stopAt string) (string, error) {
 }
 
 func (s *site) upCommand() func(*cli.Env) *cobra.Command {
-	return (&run{session: session{systems: s.systems()}}).command
+	return (&run{systems: s.systems()}).command
 }
 
 // upWhile calls a function when the command first prints a text.
@@ -301,7 +301,7 @@ func (s *site) refuse(arguments string) string {
 }
 
 func (s *site) down(answer string) (string, error) {
-	return s.execute((&teardown{session: session{systems: s.systems()}}).command, "", answer, "")
+	return s.execute((&teardown{systems: s.systems()}).command, "", answer, "")
 }
 
 func (s *site) hostFiles() (files []map[string]string) {

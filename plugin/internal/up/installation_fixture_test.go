@@ -20,7 +20,6 @@ import (
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterctlv1 "sigs.k8s.io/cluster-api/cmd/clusterctl/api/v1alpha3"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -322,7 +321,7 @@ func (f *clusterctlStandIn) uninstall(ctx context.Context) (err error) {
 	for component, m := range manifests {
 		err = errors.Join(err, f.deleteNamespace(ctx, component))
 		if m.webhooks != "" {
-			config := &admissionv1.ValidatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: m.webhooks}}
+			config := &admissionv1.ValidatingWebhookConfiguration{Name: m.webhooks}
 			err = errors.Join(err, client.IgnoreNotFound(f.client.Delete(ctx, config)))
 		}
 	}

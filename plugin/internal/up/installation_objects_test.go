@@ -48,7 +48,7 @@ func labelsOf(component string) map[string]string {
 func standInCRD(group, version, kind string) *apiextensionsv1.CustomResourceDefinition {
 	plural := strings.ToLower(kind) + "s"
 	return &apiextensionsv1.CustomResourceDefinition{
-		ObjectMeta: metav1.ObjectMeta{Name: plural + "." + group},
+		Name: plural + "." + group,
 		Spec: apiextensionsv1.CustomResourceDefinitionSpec{
 			Group: group, Scope: apiextensionsv1.NamespaceScoped, Names: apiextensionsv1.CustomResourceDefinitionNames{Plural: plural, Kind: kind},
 			Versions: []apiextensionsv1.CustomResourceDefinitionVersion{{
@@ -82,13 +82,13 @@ func inventoryEntry(provider, version string) *unstructured.Unstructured {
 // deploymentOf returns only the name of a component's nth Deployment.
 func deploymentOf(component string, n int) *appsv1.Deployment {
 	m := manifests[component]
-	return &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: m.namespace, Name: m.deployments[n]}}
+	return &appsv1.Deployment{Namespace: m.namespace, Name: m.deployments[n]}
 }
 
 // objectsOf returns a component's objects in the order of their creation, which begins with the namespace.
 func (f *clusterctlStandIn) objectsOf(component, version string) []client.Object {
 	m := manifests[component]
-	objects := []client.Object{&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: m.namespace, Labels: labelsOf(component)}}}
+	objects := []client.Object{&corev1.Namespace{Name: m.namespace, Labels: labelsOf(component)}}
 	if component == certManager {
 		objects = append(objects, certificateCRD())
 	}
@@ -113,7 +113,7 @@ func (f *clusterctlStandIn) objectsOf(component, version string) []client.Object
 	if m.webhooks == "" {
 		return objects
 	}
-	config := &admissionv1.ValidatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: m.webhooks, Labels: labelsOf(component)}}
+	config := &admissionv1.ValidatingWebhookConfiguration{Name: m.webhooks, Labels: labelsOf(component)}
 	if component == coreProvider {
 		bundle := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: f.webhook.Certificate().Raw})
 		config.Webhooks = []admissionv1.ValidatingWebhook{{
@@ -121,7 +121,7 @@ func (f *clusterctlStandIn) objectsOf(component, version string) []client.Object
 			ClientConfig: admissionv1.WebhookClientConfig{URL: &f.webhook.URL, CABundle: bundle},
 			Rules: []admissionv1.RuleWithOperations{{
 				Operations: []admissionv1.OperationType{admissionv1.Create, admissionv1.Update},
-				Rule:       admissionv1.Rule{APIGroups: []string{clusterv1.GroupVersion.Group}, APIVersions: []string{"*"}, Resources: []string{"*"}},
+				APIGroups:  []string{clusterv1.GroupVersion.Group}, APIVersions: []string{"*"}, Resources: []string{"*"},
 			}},
 		}}
 	}

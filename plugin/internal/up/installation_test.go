@@ -12,7 +12,6 @@ import (
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterctlv1 "sigs.k8s.io/cluster-api/cmd/clusterctl/api/v1alpha3"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -53,7 +52,7 @@ func (s *installedSite) tryUp(arguments string) (string, error) {
 	systems := s.systems()
 	systems.clusterctl = s.clusterctl.run
 	s.clusterctl.takeCommands()
-	return s.execute((&run{session: session{systems: systems}}).command, arguments, "", "")
+	return s.execute((&run{systems: systems}).command, arguments, "", "")
 }
 
 // requireUp returns the output of an "up" that must run exactly the given commands of clusterctl.
@@ -178,7 +177,7 @@ func TestUp_ReinstallsWhatIsMissingWithoutTheKubeadmProviders(t *testing.T) {
 	repair(env.Client.Delete(ctx, deploymentOf(coreProvider, 0)), "provider cluster-api", newerCore)
 	repair(s.clusterctl.deleteNamespace(ctx, certManager), "cert-manager", onlyCertManager)
 	repair(env.Client.Delete(ctx, deploymentOf(certManager, 0)), "cert-manager", newerCore)
-	webhooks := &admissionv1.ValidatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: certManagerWebhook}}
+	webhooks := &admissionv1.ValidatingWebhookConfiguration{Name: certManagerWebhook}
 	repair(errors.Join(s.clusterctl.deleteNamespace(ctx, certManager), env.Client.Delete(ctx, webhooks)), "cert-manager", onlyCertManager, newerCore)
 
 	inventory, err := s.clusterctl.inventory(ctx)
@@ -202,10 +201,10 @@ func TestUp_FinishesAnUpgradeThatWasInterruptedAtAnyWrite(t *testing.T) {
 		}
 		systems := s.systems()
 		systems.clusterctl = s.clusterctl.run
-		output, _ := s.execute((&run{session: session{systems: systems}}).command, "--servers pi1", "", "Protecting")
+		output, _ := s.execute((&run{systems: systems}).command, "--servers pi1", "", "Protecting")
 		require.Contains(t, output, "Protecting")
 		s.requireBuild(tag)
-		env.Refresh(t, &admissionv1.ValidatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: manifests["control-plane-k3s"].webhooks}})
+		env.Refresh(t, &admissionv1.ValidatingWebhookConfiguration{Name: manifests["control-plane-k3s"].webhooks})
 	}
 }
 
@@ -224,7 +223,7 @@ func TestUp_ReinstallsAProviderOnlyWithAnImageThatTheServersHave(t *testing.T) {
 	host.Status.ProviderID = "k3s-ssh://" + s.namespace
 	require.NoError(t, env.Client.Status().Update(t.Context(), host))
 	node := &corev1.Node{
-		ObjectMeta: metav1.ObjectMeta{Name: s.namespace, Labels: map[string]string{serverLabel: "true"}}, Spec: corev1.NodeSpec{ProviderID: host.Status.ProviderID},
+		Name: s.namespace, Labels: map[string]string{serverLabel: "true"}, Spec: corev1.NodeSpec{ProviderID: host.Status.ProviderID},
 		Status: corev1.NodeStatus{Conditions: []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}},
 	}
 	env.Create(t, node)

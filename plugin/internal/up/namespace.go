@@ -38,7 +38,7 @@ func (s staleObjects) deleteMovedCluster(ctx context.Context) error {
 			return err
 		}
 		// The Cluster is deleted last, so that a repeated call finds the namespace.
-		object := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: cluster.Namespace, Name: own.Name}}
+		object := &metav1.PartialObjectMetadata{Namespace: cluster.Namespace, Name: own.Name}
 		object.SetGroupVersionKind(clusterv1.GroupVersion.WithKind(clusterv1.ClusterKind))
 		if err := s.forceDelete(ctx, object); err != nil {
 			return err

@@ -66,7 +66,7 @@ func TestUp_RefusesAFilteredPortBeforeAnyChange(t *testing.T) {
 func TestUp_RefusesAServerThatThisComputerCannotReach(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, 1)
-	r := &run{session: session{systems: s.systems()}}
+	r := &run{systems: s.systems()}
 	dial := r.dial
 	r.dial = func(ctx context.Context, network, address string) (net.Conn, error) {
 		if strings.HasSuffix(address, ":6443") {

@@ -39,7 +39,7 @@ func (s *installedSite) upWith(arguments string, funcs interceptor.Funcs) (strin
 		}
 		return m, err
 	}
-	return s.execute((&run{session: session{systems: systems}}).command, arguments, "", "")
+	return s.execute((&run{systems: systems}).command, arguments, "", "")
 }
 
 type withoutWatch struct{ client.Client }
@@ -166,7 +166,7 @@ func TestUp_LetsCoreDNSLeaveADeadHostWithTheProviders(t *testing.T) {
 	requireMutatingPolicies(t)
 	s := newInstalledSite(t, 1)
 	newPod := func(name string, labels map[string]string, options ...client.CreateOption) *corev1.Pod {
-		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: name, Labels: labels}}
+		pod := &corev1.Pod{Namespace: metav1.NamespaceSystem, Name: name, Labels: labels}
 		pod.Spec.Containers = []corev1.Container{{Name: "coredns", Image: "coredns"}}
 		require.NoError(t, env.Client.Create(t.Context(), pod, options...))
 		return pod

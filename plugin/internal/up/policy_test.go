@@ -37,9 +37,9 @@ func TestPolicy_RefusesOnlyTheDestructionOfTheOwnCluster(t *testing.T) {
 	dryRun := client.NewDryRunClient(env.Client)
 	require.Eventually(t, func() bool { return dryRun.Delete(t.Context(), own) != nil }, time.Minute, 20*time.Millisecond)
 
-	namespace := func(name string) client.Object { return &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}} }
+	namespace := func(name string) client.Object { return &corev1.Namespace{Name: name} }
 	crd := func(name string) client.Object {
-		return &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: name}}
+		return &apiextensionsv1.CustomResourceDefinition{Name: name}
 	}
 	for _, object := range []client.Object{own, controlPlane, namespace(s.namespace), crd("clusters.cluster.x-k8s.io")} {
 		require.ErrorContains(t, dryRun.Delete(t.Context(), object), "clusterctl k3s down", object.GetName())
@@ -111,7 +111,7 @@ func (s *site) addServer(cluster, name string) (*clusterv1.Machine, *infrav1.KTh
 		m.Spec.InfrastructureRef.Name = name
 	})
 	sshMachine := &infrav1.KThreesSSHMachine{
-		ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: name, Labels: machine.Labels}, Spec: infrav1.KThreesSSHMachineSpec{Pool: "lab-servers"},
+		Namespace: s.namespace, Name: name, Labels: machine.Labels, Spec: infrav1.KThreesSSHMachineSpec{Pool: "lab-servers"},
 	}
 	env.Create(s.t, machine, sshMachine)
 	s.setCondition(machine, clusterv1.MachineNodeReadyCondition, metav1.ConditionTrue, "Ready")
@@ -184,7 +184,7 @@ func TestPolicy_RefusesTheServersLabelToAnAgent(t *testing.T) {
 	tier.Extended(t)
 	s := newSite(t, 1)
 	s.up("-f ./lab.yaml --servers pi1")
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: s.namespace}}
+	node := &corev1.Node{Name: s.namespace}
 	env.Create(t, node)
 	t.Cleanup(func() { _ = env.Client.Delete(context.Background(), node) })
 	patchAs := func(user, metadata string) error {

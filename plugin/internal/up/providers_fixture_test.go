@@ -41,7 +41,7 @@ func (s *site) actAsProviders() {
 	require.NoError(s.t, env.Client.Get(ctx, s.key("lab"), cluster))
 	setTrue(cluster, clusterv1.ClusterAvailableCondition)
 	require.NoError(s.t, env.Client.Status().Update(ctx, cluster))
-	workers := &clusterv1.MachineDeployment{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: "lab-md-0"}}
+	workers := &clusterv1.MachineDeployment{Namespace: s.namespace, Name: "lab-md-0"}
 	require.NoError(s.t, livecluster.MergePatch(ctx, env.Client, workers, `{"metadata":{"labels":{%q:"lab"}}}`, clusterv1.ClusterNameLabel))
 	s.fillPool(cluster, "lab-servers", *controlPlane.Spec.Replicas)
 	s.fillPool(cluster, "lab-workers", *workers.Spec.Replicas)

@@ -49,7 +49,7 @@ func TestUp_PrintsWhyTheClusterIsNotReady(t *testing.T) {
 		}},
 		// The conditions of a deleted Machine stay true while no provider runs.
 		{"Machine joined-pi2 is being deleted", func() {
-			machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: "joined-pi2"}}
+			machine := &clusterv1.Machine{Namespace: s.namespace, Name: "joined-pi2"}
 			require.NoError(t, livecluster.MergePatch(ctx, env.Client, machine, `{"metadata":{"finalizers":[%q]}}`, clusterv1.MachineFinalizer))
 			require.NoError(t, env.Client.Delete(ctx, machine))
 		}},

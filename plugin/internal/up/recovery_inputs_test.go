@@ -14,7 +14,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -67,7 +66,7 @@ func TestUp_SelectsTheBackupThatHasTheSnapshotsToken(t *testing.T) {
 	previous := s.token()
 	s.write("before", s.snapshot())
 	s.write("after", s.snapshot(s.bootstrapData(rotated, true), s.bootstrapData(previous, true).Deleted()))
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: "lab-token"}}
+	secret := &corev1.Secret{Namespace: s.namespace, Name: "lab-token"}
 	require.NoError(t, livecluster.MergePatch(t.Context(), env.Client, secret, `{"stringData":{"value":%q}}`, rotated))
 	s.running.Store(false)
 	assert.Contains(t, s.refuse("--erase-hosts --snapshot ./after"), "not saved with the token in any backup in this directory")
@@ -121,8 +120,8 @@ func TestUp_RestoresNoServerThatIsOlderThanAKeptWorker(t *testing.T) {
 	id, cluster := strings.TrimSpace(s.hosts[1].Read(claimFile)), &clusterv1.Cluster{}
 	require.NoError(t, env.Client.Get(t.Context(), s.key("lab"), cluster))
 	env.Create(t, &infrav1.KThreesSSHMachine{
-		ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: "worker", Labels: map[string]string{clusterv1.ClusterNameLabel: "lab"}},
-		Spec:       infrav1.KThreesSSHMachineSpec{Pool: "lab-workers", Host: "pi2", ProviderID: id},
+		Namespace: s.namespace, Name: "worker", Labels: map[string]string{clusterv1.ClusterNameLabel: "lab"},
+		Spec: infrav1.KThreesSSHMachineSpec{Pool: "lab-workers", Host: "pi2", ProviderID: id},
 	}, envtest.Machine(cluster, "worker", func(m *clusterv1.Machine) {
 		m.Spec.ProviderID = id
 		m.Spec.InfrastructureRef = clusterv1.ContractVersionedObjectReference{APIGroup: infrav1.GroupVersion.Group, Kind: infrav1.MachineKind, Name: "worker"}

@@ -43,7 +43,7 @@ func (s *site) hasContent(n int, content string) bool {
 // addNode registers the Node of a host's claim. A recovery deletes all other Nodes, so only one parallel test may call it.
 func (s *site) addNode(name string, h *taskhost.Host, taints ...corev1.Taint) *corev1.Node {
 	id := strings.TrimSpace(h.Read(claimFile))
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: claim.NodeName(name, id)}, Spec: corev1.NodeSpec{ProviderID: id, Taints: taints}}
+	node := &corev1.Node{Name: claim.NodeName(name, id), Spec: corev1.NodeSpec{ProviderID: id, Taints: taints}}
 	env.Create(s.t, node)
 	return node
 }
@@ -160,7 +160,7 @@ func TestUp_ChecksHostsWithAClaimBeforeARecovery(t *testing.T) {
 	systems := s.systems()
 	systems.clusterctl = func(context.Context, ...string) error { return errors.New("clusterctl is missing") }
 	before := s.hostFiles()
-	_, err := s.execute((&run{session: session{systems: systems}}).command, recovery, "", "")
+	_, err := s.execute((&run{systems: systems}).command, recovery, "", "")
 	require.ErrorContains(t, err, "nothing was changed: clusterctl is missing")
 	assert.Equal(t, before, s.hostFiles())
 }
@@ -182,12 +182,12 @@ func TestUp_BypassesAdmissionWebhooksUntilARecoveryEnds(t *testing.T) {
 	unusable.Config.ErrorLog = log.New(io.Discard, "", 0)
 	unusable.StartTLS()
 	defer unusable.Close()
-	webhook := &admissionv1.ValidatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: s.namespace}, Webhooks: []admissionv1.ValidatingWebhook{{
+	webhook := &admissionv1.ValidatingWebhookConfiguration{Name: s.namespace, Webhooks: []admissionv1.ValidatingWebhook{{
 		Name: "policy.example.com", AdmissionReviewVersions: []string{"v1"}, SideEffects: new(admissionv1.SideEffectClassNone),
 		ClientConfig: admissionv1.WebhookClientConfig{URL: &unusable.URL},
 		Rules: []admissionv1.RuleWithOperations{{
 			Operations: []admissionv1.OperationType{admissionv1.OperationAll},
-			Rule:       admissionv1.Rule{APIGroups: []string{""}, APIVersions: []string{"v1"}, Resources: []string{"pods", "secrets", "nodes"}},
+			APIGroups:  []string{""}, APIVersions: []string{"v1"}, Resources: []string{"pods", "secrets", "nodes"},
 		}},
 	}}}
 	require.NoError(t, env.Client.Create(t.Context(), webhook))
@@ -197,7 +197,7 @@ func TestUp_BypassesAdmissionWebhooksUntilARecoveryEnds(t *testing.T) {
 			return err != nil && strings.Contains(err.Error(), "policy.example.com")
 		}
 	}
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: "probe"}}
+	secret := &corev1.Secret{Namespace: s.namespace, Name: "probe"}
 	accepts := func() bool { return !rejects(env.Client, secret)() }
 	defer func() {
 		require.NoError(t, env.Client.Delete(t.Context(), webhook))
@@ -206,7 +206,7 @@ func TestUp_BypassesAdmissionWebhooksUntilARecoveryEnds(t *testing.T) {
 	require.Eventually(t, rejects(env.Client, secret), time.Minute, 20*time.Millisecond)
 
 	cni, labels := env.Namespace(t), map[string]string{"app": "cni"}
-	env.Create(t, &appsv1.DaemonSet{ObjectMeta: metav1.ObjectMeta{Namespace: cni, Name: "cni"}, Spec: appsv1.DaemonSetSpec{
+	env.Create(t, &appsv1.DaemonSet{Namespace: cni, Name: "cni", Spec: appsv1.DaemonSetSpec{
 		Selector: &metav1.LabelSelector{MatchLabels: labels},
 		Template: corev1.PodTemplateSpec{
 			ObjectMeta: metav1.ObjectMeta{Labels: labels}, Spec: corev1.PodSpec{HostNetwork: true, Containers: []corev1.Container{{Name: "a", Image: "a"}}},
@@ -218,7 +218,7 @@ func TestUp_BypassesAdmissionWebhooksUntilARecoveryEnds(t *testing.T) {
 	s.addNode("pi1", s.hosts[0], corev1.Taint{Key: files.RecoveryTaint, Effect: corev1.TaintEffectNoSchedule})
 	pod := func(namespace string) *corev1.Pod {
 		spec := corev1.PodSpec{Containers: []corev1.Container{{Name: "a", Image: "a"}}}
-		return &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "a"}, Spec: spec}
+		return &corev1.Pod{Namespace: namespace, Name: "a", Spec: spec}
 	}
 	assert.True(t, rejects(env.Client, pod(s.namespace))(), "the user's Pods stay subject to the webhook")
 	assert.NoError(t, env.Client.Create(t.Context(), pod(metav1.NamespaceSystem), client.DryRunAll))

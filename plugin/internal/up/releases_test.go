@@ -10,7 +10,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
 	"github.com/capk3s/capk3s/hack/checkout"
@@ -96,7 +95,7 @@ func releasedSite(t *testing.T, version, state string) *site {
 	require.NoError(t, yaml.Unmarshal(content, &files))
 	s := newSite(t, 1)
 	s.namespace = files.Namespace
-	require.NoError(t, env.Client.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: s.namespace}}))
+	require.NoError(t, env.Client.Create(t.Context(), &corev1.Namespace{Name: s.namespace}))
 	for name, content := range files.Computer {
 		s.write(name, string(content))
 	}

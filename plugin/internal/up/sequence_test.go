@@ -12,7 +12,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/plugin/internal/up/livecluster"
@@ -150,7 +149,7 @@ func (w *world) cancel(u *user) {
 // rotateToken also follows the advice of "token rotate".
 func (w *world) rotateToken(u *user) {
 	w.log("%s rotates the token", u)
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: u.namespace, Name: "lab-token"}}
+	secret := &corev1.Secret{Namespace: u.namespace, Name: "lab-token"}
 	require.NoError(w.t, livecluster.MergePatch(w.t.Context(), env.Client, secret, `{"stringData":{"value":"token-%d"}}`, w.random.Uint32()))
 	u.verifyToken(secret)
 	w.backUp(u)

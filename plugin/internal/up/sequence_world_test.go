@@ -13,7 +13,6 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	clusterctlv1 "sigs.k8s.io/cluster-api/cmd/clusterctl/api/v1alpha3"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -180,14 +179,14 @@ func (w *world) systems(u *user) systems {
 }
 
 func (w *world) downCommand(u *user) func(*cli.Env) *cobra.Command {
-	return (&teardown{session: session{systems: w.systems(u)}}).command
+	return (&teardown{systems: w.systems(u)}).command
 }
 
 // up calls meanwhile, which may be nil, at a line of the command's output. It interrupts a command that waits for the user.
 func (w *world) up(u *user, arguments string, line int, meanwhile func() (interrupt bool)) (string, error) {
 	w.log("%s runs up %s", u, strings.ReplaceAll(arguments, u.directory, "."))
 	var printed, waits int
-	output, err := u.executeWith((&run{session: session{systems: w.systems(u)}}).command, arguments, "", func(text string) bool {
+	output, err := u.executeWith((&run{systems: w.systems(u)}).command, arguments, "", func(text string) bool {
 		w.react(u, arguments, text)
 		if strings.Contains(text, "Waiting for all hosts to join: ") {
 			waits++
@@ -284,7 +283,7 @@ func (w *world) registerNodes(u *user) {
 		if w.ownerOf(h) != u {
 			continue
 		}
-		node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: claim.NodeName(h.name, h.claim())}, Spec: corev1.NodeSpec{ProviderID: h.claim()}}
+		node := &corev1.Node{Name: claim.NodeName(h.name, h.claim()), Spec: corev1.NodeSpec{ProviderID: h.claim()}}
 		if h.read(files.RecoveryDropIn) != "" {
 			node.Spec.Taints = []corev1.Taint{{Key: files.RecoveryTaint, Effect: corev1.TaintEffectNoSchedule}}
 		}
@@ -379,7 +378,7 @@ func (u *user) allHosts() (arguments string) {
 }
 
 func (u *user) deleteMachine(name string) {
-	machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: u.namespace, Name: name}}
+	machine := &clusterv1.Machine{Namespace: u.namespace, Name: name}
 	err := livecluster.MergePatch(u.t.Context(), env.Client, machine, `{"metadata":{"annotations":{%q:""}}}`, clusterctlv1.DeleteForMoveAnnotation)
 	if err == nil {
 		err = env.Client.Delete(u.t.Context(), machine)

@@ -11,7 +11,6 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
@@ -69,12 +68,12 @@ func (s *site) publicKeyIn(secret string) string {
 }
 
 func (s *site) deleteSecret(name string) {
-	require.NoError(s.t, env.Client.Delete(s.t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: name}}))
+	require.NoError(s.t, env.Client.Delete(s.t.Context(), &corev1.Secret{Namespace: s.namespace, Name: name}))
 }
 
 // deleteHost deletes a host's object, as the provider does if it cannot reach the host.
 func (s *site) deleteHost(name string) {
-	require.NoError(s.t, env.Client.Delete(s.t.Context(), &infrav1.KThreesSSHHost{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: name}}))
+	require.NoError(s.t, env.Client.Delete(s.t.Context(), &infrav1.KThreesSSHHost{Namespace: s.namespace, Name: name}))
 }
 
 // replicas returns the numbers of servers and workers.
@@ -85,7 +84,7 @@ func (s *site) replicas() [2]int32 {
 }
 
 func (s *site) scale(servers, workers int) {
-	deployment := &clusterv1.MachineDeployment{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: "lab-md-0"}}
+	deployment := &clusterv1.MachineDeployment{Namespace: s.namespace, Name: "lab-md-0"}
 	require.NoError(s.t, livecluster.MergePatch(s.t.Context(), env.Client, s.controlPlane(), `{"spec":{"replicas":%d}}`, servers))
 	require.NoError(s.t, livecluster.MergePatch(s.t.Context(), env.Client, deployment, `{"spec":{"replicas":%d}}`, workers))
 }

@@ -75,7 +75,7 @@ type staleObjects struct {
 
 // deleteClusterObjects keeps only the Cluster, because the garbage collector would delete the add-ons that it owns.
 func (s staleObjects) deleteClusterObjects(ctx context.Context, namespace string) error {
-	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: s.name}}
+	cluster := &clusterv1.Cluster{Namespace: namespace, Name: s.name}
 	err := livecluster.MergePatch(ctx, s.client, cluster, `{"metadata":{"annotations":{%q:""}},"spec":{"paused":true}}`, files.RecoveringAnnotation)
 	if livecluster.IgnoreAbsent(err) != nil {
 		return err

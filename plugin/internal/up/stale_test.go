@@ -12,7 +12,7 @@ import (
 
 func TestReplaces_KeepsASharedSecretInThePreviousNamespace(t *testing.T) {
 	t.Parallel()
-	b := &files.Blueprint{Objects: make(files.Objects, 1), Cluster: &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "moved", Name: "lab"}}}
+	b := &files.Blueprint{Objects: make(files.Objects, 1), Cluster: &clusterv1.Cluster{Namespace: "moved", Name: "lab"}}
 	b.Objects[0].SetKind("Secret")
 	b.Objects[0].SetName("bucket")
 	for name, tc := range map[string]struct {
@@ -24,7 +24,7 @@ func TestReplaces_KeepsASharedSecretInThePreviousNamespace(t *testing.T) {
 		"the cluster's label":     {metav1.ObjectMeta{Namespace: "default", Name: "bucket", Labels: map[string]string{clusterv1.ClusterNameLabel: "lab"}}, true},
 		"not in the backup":       {metav1.ObjectMeta{Namespace: "moved", Name: "other"}, false},
 	} {
-		secret := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"}, ObjectMeta: tc.metadata}
+		secret := &metav1.PartialObjectMetadata{APIVersion: "v1", Kind: "Secret", ObjectMeta: tc.metadata}
 		assert.Equal(t, tc.want, replaces(b, secret), name)
 	}
 }

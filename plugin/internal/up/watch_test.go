@@ -15,7 +15,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -38,7 +37,7 @@ const (
 // printed text. The error is appended to the output.
 func (s *site) upInHaste(arguments string, prepare func(*run), see func(text string) (interrupts bool)) string {
 	var seconds atomic.Int64
-	start, r := time.Now(), &run{session: session{systems: s.systems()}}
+	start, r := time.Now(), &run{systems: s.systems()}
 	prepare(r)
 	output, err := s.executeWith(func(c *cli.Env) *cobra.Command {
 		c.Now = func() time.Time { return start.Add(time.Duration(seconds.Add(1)) * time.Second) }
@@ -166,11 +165,9 @@ func TestUp_DiagnosesWhileClusterctlRuns(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, 1)
 	pod := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: s.namespace, GenerateName: "manager-1-",
-			Labels: map[string]string{clusterv1.ProviderNameLabel: coreProvider, "pod-template-hash": "1"},
-		},
-		Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "manager", Image: "manager"}}},
+		Namespace: s.namespace, GenerateName: "manager-1-",
+		Labels: map[string]string{clusterv1.ProviderNameLabel: coreProvider, "pod-template-hash": "1"},
+		Spec:   corev1.PodSpec{Containers: []corev1.Container{{Name: "manager", Image: "manager"}}},
 	}
 	require.NoError(t, env.Client.Create(t.Context(), pod))
 	t.Cleanup(func() { assert.NoError(t, env.Client.Delete(context.Background(), pod, client.GracePeriodSeconds(0))) })

@@ -6,6 +6,7 @@ import (
 	"net"
 	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	admissionv1 "k8s.io/api/admissionregistration/v1"
@@ -30,11 +31,12 @@ const systemNamespaces = "kube-system|cert-manager|capi-[a-z0-9-]*"
 // otherwise block each other.
 func bypassCondition(agentNamespaces, webhookNamespaces []string) admissionv1.MatchCondition {
 	anyOf := func(namespaces ...string) string {
-		pattern := systemNamespaces
+		var pattern strings.Builder
+		pattern.WriteString(systemNamespaces)
 		for _, namespace := range namespaces {
-			pattern += "|" + regexp.QuoteMeta(namespace)
+			pattern.WriteString("|" + regexp.QuoteMeta(namespace))
 		}
-		return "(" + pattern + ")"
+		return "(" + pattern.String() + ")"
 	}
 	createsUsersPod := fmt.Sprintf("request.kind.kind == 'Pod' && request.operation == 'CREATE' && !request.namespace.matches(%q)",
 		"^"+anyOf(slices.Concat(agentNamespaces, webhookNamespaces)...)+"$")

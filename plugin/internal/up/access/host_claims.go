@@ -6,7 +6,6 @@ import (
 	"net"
 	"slices"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
@@ -36,7 +35,7 @@ func (h *Host) IsReleasedBy(b *files.Blueprint) bool {
 
 // ObjectIn returns the object of a host. It keeps the settings of an existing one, which may be nil.
 func (h *Host) ObjectIn(b *files.Blueprint, existing *infrav1.KThreesSSHHost) (*infrav1.KThreesSSHHost, error) {
-	object := &infrav1.KThreesSSHHost{ObjectMeta: metav1.ObjectMeta{Namespace: b.Cluster.Namespace, Name: h.Name}}
+	object := &infrav1.KThreesSSHHost{Namespace: b.Cluster.Namespace, Name: h.Name}
 	if existing != nil {
 		object.Labels = existing.Labels
 		object.Spec = existing.Spec

@@ -70,21 +70,20 @@ func newCluster(t *testing.T, servers int) *cluster {
 	c := &cluster{t: t, hasClearSecret: true}
 	record, err := (&initialization.Record{Machine: "first", Served: true}).Annotation()
 	require.NoError(t, err)
-	controlPlane := &controlplanev1.KThreesControlPlane{ObjectMeta: metav1.ObjectMeta{
-		Namespace: controlPlaneKey.Namespace, Name: controlPlaneKey.Name, Annotations: map[string]string{controlplanev1.InitializedAnnotation: record},
-	}}
+	controlPlane := &controlplanev1.KThreesControlPlane{
+		Namespace: controlPlaneKey.Namespace, Name: controlPlaneKey.Name, Annotations: map[string]string{controlplanev1.InitializedAnnotation: record}}
 	controlPlane.Spec.KThreesConfigSpec.Files = []bootstrapv1.File{{Path: "/etc/own"}}
 	controlPlane.Status.Replicas = new(int32(servers))
 	objects := []client.Object{
 		controlPlane,
-		&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "app", Name: "password"}},
-		&bootstrapv1.KThreesConfig{ObjectMeta: metav1.ObjectMeta{Namespace: "lab", Name: "worker"}},
+		&corev1.Secret{Namespace: "app", Name: "password"},
+		&bootstrapv1.KThreesConfig{Namespace: "lab", Name: "worker"},
 	}
 	for n := range servers {
 		s := &server{cluster: c, name: fmt.Sprint("pi", n+1), hasClearHistory: true}
 		c.servers = append(c.servers, s)
 		labels := map[string]string{clusterv1.MachineControlPlaneNameLabel: controlPlaneKey.Name}
-		objects = append(objects, &bootstrapv1.KThreesConfig{ObjectMeta: metav1.ObjectMeta{Namespace: "lab", Name: s.name, Labels: labels}})
+		objects = append(objects, &bootstrapv1.KThreesConfig{Namespace: "lab", Name: s.name, Labels: labels})
 	}
 	scheme := runtime.NewScheme()
 	require.NoError(t, errors.Join(corev1.AddToScheme(scheme), bootstrapv1.AddToScheme(scheme), controlplanev1.AddToScheme(scheme)))

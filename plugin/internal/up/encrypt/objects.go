@@ -26,7 +26,7 @@ func (p *Procedure) encryptRemainingSecrets(ctx context.Context) error {
 
 // rewriteSecrets sends an empty patch for each Secret. The API server then stores a Secret again unless it has the current encryption.
 func (p *Procedure) rewriteSecrets(ctx context.Context, options ...client.PatchOption) error {
-	secrets := &metav1.PartialObjectMetadataList{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "SecretList"}}
+	secrets := &metav1.PartialObjectMetadataList{APIVersion: "v1", Kind: "SecretList"}
 	if err := p.Client.List(ctx, secrets); err != nil {
 		return fmt.Errorf("the Secrets cannot be listed: %w", err)
 	}

@@ -183,12 +183,10 @@ func (b *Blueprint) newDataSecret(ctx context.Context, config *bootstrapv1.KThre
 		return nil, err
 	}
 	secret := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: config.Namespace, Name: config.Name,
-			Labels: map[string]string{clusterv1.ClusterNameLabel: b.Cluster.Name, bootstrapv1.DataSecretLabel: ""},
-		},
-		Type: clusterv1.ClusterSecretType,
-		Data: map[string][]byte{DataKey: data, "format": []byte(bootstrapv1.CloudConfig)},
+		Namespace: config.Namespace, Name: config.Name,
+		Labels: map[string]string{clusterv1.ClusterNameLabel: b.Cluster.Name, bootstrapv1.DataSecretLabel: ""},
+		Type:   clusterv1.ClusterSecretType,
+		Data:   map[string][]byte{DataKey: data, "format": []byte(bootstrapv1.CloudConfig)},
 	}
 	maps.Copy(secret.Data, tokens.Copy())
 	return secret, nil
@@ -201,7 +199,7 @@ func (b *Blueprint) Kubeconfig(ctx context.Context) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: b.Cluster.Namespace, Name: certs.KubeconfigSecretName(b.Cluster.Name)}}
+	secret := &corev1.Secret{Namespace: b.Cluster.Namespace, Name: certs.KubeconfigSecretName(b.Cluster.Name)}
 	if err := store.Delete(ctx, secret); client.IgnoreNotFound(err) != nil {
 		return nil, err
 	}

@@ -83,9 +83,9 @@ func IDOf(firstKey string) string { return fmt.Sprintf("%.8x", sha256.Sum256([]b
 
 func (b *Blueprint) newSSHSecret(name string, data map[string][]byte) *corev1.Secret {
 	return &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: b.Cluster.Namespace, Name: name, Labels: map[string]string{clusterctlv1.ClusterctlMoveLabel: ""}},
-		Type:       infrav1.SecretType,
-		Data:       data,
+		Namespace: b.Cluster.Namespace, Name: name, Labels: map[string]string{clusterctlv1.ClusterctlMoveLabel: ""},
+		Type: infrav1.SecretType,
+		Data: data,
 	}
 }
 

@@ -17,10 +17,9 @@ func TestControlPlaneProblem_IgnoresARetiredServer(t *testing.T) {
 	live := &State{Scope: &target.Scope{Cluster: &clusterv1.Cluster{}, ControlPlane: target.NewControlPlane(target.KindControlPlane)}}
 	require.Empty(t, live.controlPlaneProblem())
 
-	live.Machines.Items = []clusterv1.Machine{{ObjectMeta: metav1.ObjectMeta{
+	live.Machines.Items = []clusterv1.Machine{{
 		Name: "retired", DeletionTimestamp: new(metav1.Now()),
 		Labels:      map[string]string{clusterv1.MachineControlPlaneLabel: ""},
-		Annotations: map[string]string{controlplanev1.RetiredAnnotation: "", controlplanev1.DiskHookAnnotation: ""},
-	}}}
+		Annotations: map[string]string{controlplanev1.RetiredAnnotation: "", controlplanev1.DiskHookAnnotation: ""}}}
 	assert.Empty(t, live.controlPlaneProblem())
 }

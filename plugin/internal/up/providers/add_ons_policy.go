@@ -77,8 +77,8 @@ func volumeHelperPolicySpec() admissionv1.MutatingAdmissionPolicySpec {
 // could return to a worker.
 func (in Installer) checkAddOnPolicy(ctx context.Context) error {
 	pod := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: addOnPolicy, Labels: map[string]string{helmJobLabel: ""}},
-		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "probe", Image: "probe"}}},
+		Namespace: metav1.NamespaceSystem, Name: addOnPolicy, Labels: map[string]string{helmJobLabel: ""},
+		Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "probe", Image: "probe"}}},
 	}
 	err := in.Client.Create(ctx, pod, client.DryRunAll)
 	switch isRefused := apierrors.IsForbidden(err) || apierrors.IsInvalid(err) || apierrors.IsBadRequest(err); {

@@ -7,7 +7,6 @@ import (
 	"github.com/stretchr/testify/require"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/capk3s/capk3s/plugin/internal/up/uptest"
 )
@@ -83,6 +82,6 @@ func TestAddOnPlan_RestartsOnceAndOnlyForAPodThatCanLeaveAWorker(t *testing.T) {
 }
 
 func addOnsWith(d *appsv1.Deployment, node string, taints ...corev1.Taint) addOns {
-	server := corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "server"}, Spec: corev1.NodeSpec{Taints: taints}}
+	server := corev1.Node{Name: "server", Spec: corev1.NodeSpec{Taints: taints}}
 	return addOns{servers: []corev1.Node{server}, deployments: []appsv1.Deployment{*d}, pods: []corev1.Pod{*uptest.PodOf(d, node)}}
 }

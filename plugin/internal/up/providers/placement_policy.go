@@ -58,9 +58,7 @@ func (in Installer) applyAdmissionObject(ctx context.Context, kind string, typed
 
 func matchResource(group, resource string, selector *metav1.LabelSelector, operations ...admissionv1.OperationType) *admissionv1.MatchResources {
 	return &admissionv1.MatchResources{ObjectSelector: selector, ResourceRules: []admissionv1.NamedRuleWithOperations{{
-		RuleWithOperations: admissionv1.RuleWithOperations{
-			Operations: operations, Rule: admissionv1.Rule{APIGroups: []string{group}, APIVersions: []string{"v1"}, Resources: []string{resource}},
-		},
+		Operations: operations, APIGroups: []string{group}, APIVersions: []string{"v1"}, Resources: []string{resource},
 	}}}
 }
 

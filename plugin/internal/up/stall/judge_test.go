@@ -164,7 +164,7 @@ func TestJudge_ExplainsWhyThisComputerCannotUseTheAPI(t *testing.T) {
 }
 
 func node(notReady string, taints ...string) corev1.Node {
-	n := corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "pi1"}}
+	n := corev1.Node{Name: "pi1"}
 	n.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}
 	if notReady != "" {
 		n.Status.Conditions[0].Status, n.Status.Conditions[0].Message = corev1.ConditionFalse, notReady
@@ -178,7 +178,7 @@ func node(notReady string, taints ...string) corev1.Node {
 // pod returns a Pod of a Deployment. In the namespace capi-system, it belongs to Cluster API.
 func pod(namespace, name string) corev1.Pod {
 	labels := map[string]string{"pod-template-hash": "1"}
-	p := corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, GenerateName: name + "-1-", Labels: labels}}
+	p := corev1.Pod{Namespace: namespace, Name: name, GenerateName: name + "-1-", Labels: labels}
 	if namespace == "capi-system" {
 		p.Labels["cluster.x-k8s.io/provider"] = "cluster-api"
 	}

@@ -65,7 +65,7 @@ const serverLabel = "node-role.kubernetes.io/control-plane"
 func NewTraefik() *appsv1.Deployment {
 	labels := map[string]string{"app": "traefik"}
 	return &appsv1.Deployment{
-		ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: "traefik"},
+		Namespace: metav1.NamespaceSystem, Name: "traefik",
 		Spec: appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{MatchLabels: labels}, Template: corev1.PodTemplateSpec{
 			ObjectMeta: metav1.ObjectMeta{Labels: labels},
 			Spec: corev1.PodSpec{
@@ -73,7 +73,7 @@ func NewTraefik() *appsv1.Deployment {
 				NodeSelector:       map[string]string{corev1.LabelOSStable: "linux"},
 				Tolerations:        []corev1.Toleration{{Key: serverLabel, Operator: corev1.TolerationOpExists, Effect: corev1.TaintEffectNoSchedule}},
 				Containers:         []corev1.Container{{Name: "traefik", Image: "traefik", Ports: []corev1.ContainerPort{{ContainerPort: 80}}}},
-				Volumes:            []corev1.Volume{{Name: "data", VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}}},
+				Volumes:            []corev1.Volume{{Name: "data", EmptyDir: &corev1.EmptyDirVolumeSource{}}},
 			},
 		}},
 	}
