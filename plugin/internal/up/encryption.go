@@ -14,6 +14,7 @@ import (
 	"github.com/capk3s/capk3s/internal/localvolume"
 	"github.com/capk3s/capk3s/internal/spec/encryption"
 	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/plugin/internal/up/access"
 	"github.com/capk3s/capk3s/plugin/internal/up/encrypt"
 	"github.com/capk3s/capk3s/plugin/internal/up/livecluster"
 )
@@ -98,6 +99,7 @@ func (r *run) resumeEncryption(ctx context.Context) error {
 // encryptionOf returns an error unless the command has the host of each server.
 func (r *run) encryptionOf(live *livecluster.State) (*encrypt.Procedure, error) {
 	procedure := &encrypt.Procedure{Client: r.client, ControlPlane: client.ObjectKeyFromObject(live.KThrees()), Warn: r.progress.Warn}
+	var servers access.Hosts
 	for i := range live.Machines.Items {
 		machine := &live.Machines.Items[i]
 		if !livecluster.IsServer(machine) || localvolume.IsRetired(machine) {
@@ -109,6 +111,7 @@ func (r *run) encryptionOf(live *livecluster.State) (*encrypt.Procedure, error) 
 		}
 		operations := hostops.Encryption{Shell: h.Shell(), Claim: machine.Spec.ProviderID, Port: r.blueprint.ServerPort()}
 		procedure.Servers = append(procedure.Servers, encrypt.Server{Host: operations, Name: h.Name})
+		servers = append(servers, h)
 	}
 	if len(procedure.Servers) == 0 {
 		return nil, errors.New("the cluster has no Machine of a server")
@@ -116,12 +119,32 @@ func (r *run) encryptionOf(live *livecluster.State) (*encrypt.Procedure, error) 
 	slices.SortFunc(procedure.Servers, func(a, b encrypt.Server) int { return cmp.Compare(a.Name, b.Name) })
 	procedure.Await = func(ctx context.Context, state string, attempt func() error) error {
 		// The procedure can outlast a reservation.
-		if err := r.reservations.Reserve(ctx, r.hosts.Servers()); err != nil {
+		if err := r.renewReservations(ctx, servers); err != nil {
 			return fmt.Errorf("the encryption of the Secrets has stopped, because the servers' reservations could not be renewed:\n%w\n%s", err, r.resumeAdvice())
 		}
 		return r.await(ctx, state, attempt)
 	}
 	return procedure, nil
+}
+
+// renewReservations waits for an unreachable server, because an encryption that stops leaves the control plane paused, and may leave servers
+// unable to read Secrets. It returns an error if a server refuses the reservation, or if ctx ends.
+func (r *run) renewReservations(ctx context.Context, servers access.Hosts) error {
+	var refusal error
+	renew := func() error {
+		err := r.reservations.Reserve(ctx, servers)
+		if _, isRefused := errors.AsType[access.ScriptError](err); isRefused {
+			refusal = err
+			return nil
+		}
+		return err
+	}
+	if renew() != nil {
+		if err := r.await(ctx, "Waiting for the servers to be reachable", renew); err != nil {
+			return err
+		}
+	}
+	return refusal
 }
 
 func (r *run) runEncryption(ctx context.Context, procedure *encrypt.Procedure) error {

@@ -129,12 +129,17 @@ func (h *Host) Operate(ctx context.Context, script string) error {
 	return nil
 }
 
-// Perform is like operate, and also returns the script's failure.
+// ScriptError is the failure that a script has reported. Unlike other errors, it shows that the host is reachable.
+type ScriptError string
+
+func (e ScriptError) Error() string { return string(e) }
+
+// Perform is like [Host.Operate], and also returns the script's failure as a [ScriptError].
 func (h *Host) Perform(ctx context.Context, script string) error {
 	if err := h.Operate(ctx, script); err != nil || h.Report.Failure == "" {
 		return err
 	}
-	return errors.New(h.Report.Failure)
+	return ScriptError(h.Report.Failure)
 }
 
 // RunJob runs a script that starts a job of the provider, and waits for the end of that job. It calls meanwhile at each poll.
