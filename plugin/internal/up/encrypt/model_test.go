@@ -71,7 +71,8 @@ func newCluster(t *testing.T, servers int) *cluster {
 	record, err := (&initialization.Record{Machine: "first", Served: true}).Annotation()
 	require.NoError(t, err)
 	controlPlane := &controlplanev1.KThreesControlPlane{
-		Namespace: controlPlaneKey.Namespace, Name: controlPlaneKey.Name, Annotations: map[string]string{controlplanev1.InitializedAnnotation: record}}
+		Namespace: controlPlaneKey.Namespace, Name: controlPlaneKey.Name, Annotations: map[string]string{controlplanev1.InitializedAnnotation: record},
+	}
 	controlPlane.Spec.KThreesConfigSpec.Files = []bootstrapv1.File{{Path: "/etc/own"}}
 	controlPlane.Status.Replicas = new(int32(servers))
 	objects := []client.Object{

@@ -20,6 +20,7 @@ func TestControlPlaneProblem_IgnoresARetiredServer(t *testing.T) {
 	live.Machines.Items = []clusterv1.Machine{{
 		Name: "retired", DeletionTimestamp: new(metav1.Now()),
 		Labels:      map[string]string{clusterv1.MachineControlPlaneLabel: ""},
-		Annotations: map[string]string{controlplanev1.RetiredAnnotation: "", controlplanev1.DiskHookAnnotation: ""}}}
+		Annotations: map[string]string{controlplanev1.RetiredAnnotation: "", controlplanev1.DiskHookAnnotation: ""},
+	}}
 	assert.Empty(t, live.controlPlaneProblem())
 }
