@@ -25,6 +25,7 @@ import (
 	runtimev1 "sigs.k8s.io/cluster-api/api/runtime/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/input"
@@ -108,7 +109,7 @@ func (a Access) Connect() (*Management, error) {
 	if err != nil {
 		return nil, fmt.Errorf("reading the namespace of the kubeconfig's context: %w", err)
 	}
-	c, err := client.New(restConfig, client.Options{Scheme: scheme(), DryRun: &a.DryRun})
+	c, err := client.New(restConfig, client.Options{Scheme: Scheme(), DryRun: &a.DryRun})
 	if err != nil {
 		return nil, fmt.Errorf("creating a client for the management cluster %s: %w", restConfig.Host, err)
 	}
@@ -228,11 +229,12 @@ func (s *Scope) Supervisor(ctx context.Context, now time.Time) (*k3s.Supervisor,
 	return certs.SupervisorOf(ctx, s.Client, s.Cluster, "clusterctl-k3s", now)
 }
 
-func scheme() *runtime.Scheme {
+// Scheme returns the types that the client of a management cluster can read and write.
+func Scheme() *runtime.Scheme {
 	s := runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{
-		corev1.AddToScheme, appsv1.AddToScheme, clusterv1.AddToScheme, runtimev1.AddToScheme, controlplanev1.AddToScheme, infrav1.AddToScheme,
-		admissionv1.AddToScheme, coordinationv1.AddToScheme,
+		corev1.AddToScheme, appsv1.AddToScheme, clusterv1.AddToScheme, runtimev1.AddToScheme, admissionv1.AddToScheme, coordinationv1.AddToScheme,
+		bootstrapv1.AddToScheme, controlplanev1.AddToScheme, infrav1.AddToScheme,
 	} {
 		if err := add(s); err != nil {
 			panic(err) // Registration can fail only through a programming error.

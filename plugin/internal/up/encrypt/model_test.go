@@ -11,7 +11,6 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -23,6 +22,7 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/internal/initialization"
+	"github.com/capk3s/capk3s/plugin/internal/target"
 )
 
 // The encryption configurations. A server that finds none at its start generates its own key.
@@ -86,9 +86,7 @@ func newCluster(t *testing.T, servers int) *cluster {
 		labels := map[string]string{clusterv1.MachineControlPlaneNameLabel: controlPlaneKey.Name}
 		objects = append(objects, &bootstrapv1.KThreesConfig{Namespace: "lab", Name: s.name, Labels: labels})
 	}
-	scheme := runtime.NewScheme()
-	require.NoError(t, errors.Join(corev1.AddToScheme(scheme), bootstrapv1.AddToScheme(scheme), controlplanev1.AddToScheme(scheme)))
-	c.api = fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).Build()
+	c.api = fake.NewClientBuilder().WithScheme(target.Scheme()).WithObjects(objects...).Build()
 	return c
 }
 
