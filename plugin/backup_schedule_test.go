@@ -36,7 +36,7 @@ func TestBackup_DocumentedScheduleRunsTwiceAndRestoresTheNewest(t *testing.T) {
 	directory, path := t.TempDir(), os.Getenv("PATH")
 	for _, program := range []string{
 		programs.Require(t, "clusterctl"),
-		programs.Build(t, "clusterctl-k3s", "./cmd/clusterctl-k3s"),
+		programs.Build(t, "clusterctl-k3s", "../pkg/plugin/cmd/clusterctl-k3s"),
 		programs.Build(t, "age-keygen", "filippo.io/age/cmd/age-keygen"),
 	} {
 		path = filepath.Dir(program) + ":" + path

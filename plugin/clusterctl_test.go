@@ -23,7 +23,7 @@ func TestClusterctl_RunsThePlugin(t *testing.T) {
 	servers.token = "another-one"
 	servers.start(t)
 	clusterctl := programs.Require(t, "clusterctl")
-	bin := filepath.Dir(programs.Build(t, "clusterctl-k3s", "./cmd/clusterctl-k3s"))
+	bin := filepath.Dir(programs.Build(t, "clusterctl-k3s", "../pkg/plugin/cmd/clusterctl-k3s"))
 	run := func(args ...string) (string, int) {
 		cmd := exec.Command(clusterctl, append([]string{"k3s"}, args...)...)
 		cmd.Env = append(os.Environ(), "PATH="+bin, "KUBECONFIG="+f.kubeconfig, "XDG_CONFIG_HOME="+t.TempDir(), "CLUSTERCTL_DISABLE_VERSIONCHECK=true")
@@ -60,7 +60,7 @@ func TestClusterctl_RunsTheRolloutPlugin(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	workers := f.machineDeployment(t, "w", nil)
-	bin := filepath.Dir(programs.Build(t, "clusterctl-rollout", "./cmd/clusterctl-rollout"))
+	bin := filepath.Dir(programs.Build(t, "clusterctl-rollout", "../pkg/plugin/cmd/clusterctl-rollout"))
 	require.NoError(t, os.Symlink(programs.Require(t, "clusterctl"), filepath.Join(bin, "clusterctl")))
 	kubeconfig := filepath.Join(t.TempDir(), "my $(echo x) conf's")
 	require.NoError(t, os.Rename(f.kubeconfig, kubeconfig))
