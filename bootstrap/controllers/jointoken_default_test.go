@@ -10,7 +10,6 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
-	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/token/joinsecret"
 	"github.com/capk3s/capk3s/test/envtest"
 )
@@ -86,17 +85,7 @@ func TestReconcile_DefaultsToTheSharedTokenElsewhere(t *testing.T) {
 			return f.withoutJoinToken(f.machine("w", "worker"))
 		},
 		"servers without bootstrap tokens": func(f *fixture) *bootstrapv1.KThreesConfig {
-			env.Create(f.t, envtest.ControlPlane(f.cluster, func(c *controlplanev1.KThreesControlPlane) {
-				c.Spec.KThreesConfigSpec.ServerConfig = withoutBootstrapTokens
-			}))
-			return f.withoutJoinToken(f.machine("w", "worker"))
-		},
-		"hosted servers without bootstrap tokens": func(f *fixture) *bootstrapv1.KThreesConfig {
-			hosted := &controlplanev1.KThreesHostedControlPlane{}
-			hosted.Namespace, hosted.Name = f.cluster.Namespace, f.cluster.Spec.ControlPlaneRef.Name
-			hosted.Spec.Version, hosted.Spec.ServerConfig = envtest.Version, withoutBootstrapTokens
-			env.Create(f.t, hosted)
-			f.update(f.cluster, func() { f.cluster.Spec.ControlPlaneRef.Kind = "KThreesHostedControlPlane" })
+			f.machine("s", bootstrapv1.RoleJoin, withSpec(func(s *bootstrapv1.KThreesConfigSpec) { s.ServerConfig = withoutBootstrapTokens }))
 			return f.withoutJoinToken(f.machine("w", "worker"))
 		},
 		"MachinePool with a copied annotation": func(f *fixture) *bootstrapv1.KThreesConfig {

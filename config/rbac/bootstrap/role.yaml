@@ -87,13 +87,6 @@ rules:
   - list
   - watch
 - apiGroups:
-  - controlplane.cluster.x-k8s.io
-  resources:
-  - kthreescontrolplanes
-  - kthreeshostedcontrolplanes
-  verbs:
-  - get
-- apiGroups:
   - events.k8s.io
   resources:
   - events
