@@ -171,7 +171,13 @@ func (c *releasedCluster) requireUnchanged(before stored) {
 	assert.Equal(c.t, before.machineSets, after.machineSets)
 	// awaitOwned has compared the whole Secrets of the token and the CAs. Others may gain keys, as the token history does.
 	for name, data := range before.data {
+		gainedRecord := strings.HasSuffix(name, "-k3s-records") && len(after.data[name]) > len(data)
 		for key, value := range data {
+			if gainedRecord && key == "revision" {
+				// The operator records the cluster's encryption, and each new record raises the revision, which is a Unix time.
+				assert.Greater(c.t, string(after.data[name][key]), string(value), "the revision of Secret %s", name)
+				continue
+			}
 			// The values stay out of the log.
 			assert.True(c.t, bytes.Equal(value, after.data[name][key]), "Secret %s keeps the value of key %s", name, key)
 		}
