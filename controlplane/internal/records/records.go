@@ -1,5 +1,5 @@
 // Package records stores the state that a control plane must not lose: its initialization, its secrets encryption, its known snapshots
-// and their folder, its pending remediation, its token rotation and its in-place update. Each of these records is an annotation on the
+// and their folder, its pending remediation, its token rotation, its in-place update and its last backup. Each record is an annotation on the
 // control plane and is backed up in a Secret, because kubectl replace can remove annotations or revert them to old values.
 //
 // All readers use the annotations. [Store.Load] repairs them in memory at the start of a reconcile, and [Store.Save] writes both
@@ -42,6 +42,7 @@ var kinds = []kind{
 	{annotation: controlplanev1.RemediationInProgressAnnotation, key: "remediation"},
 	{annotation: controlplanev1.TokenRotationAnnotation, key: "token-rotation", compare: rotation.Compare},
 	{annotation: controlplanev1.InPlaceUpdateAnnotation, key: "in-place-update"},
+	{annotation: controlplanev1.BackupAnnotation, key: "backup"},
 }
 
 // comparePresence orders the values of a record that is never removed: any value is newer than none.
