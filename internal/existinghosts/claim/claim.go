@@ -37,7 +37,24 @@ type Claim struct {
 	Machine    string      `json:"machine"`
 	Phase      Phase       `json:"phase"`
 	ReleasedAt metav1.Time `json:"releasedAt,omitzero"`
+
+	// Cluster is the name of the machine's Cluster. A reservation needs it for a host with kept volumes, and a release for Volumes.
+	Cluster string `json:"cluster,omitempty"`
+
+	// Volumes applies to a release. If it is empty, the cleanup erases the machine's volumes, and leaves those that the host already keeps.
+	Volumes VolumePolicy `json:"volumes,omitempty"`
 }
+
+// VolumePolicy says what the cleanup of a released claim does with the host's local volumes.
+type VolumePolicy string
+
+const (
+	// KeepVolumes keeps all volumes for the cluster, whose restore replaces the machine.
+	KeepVolumes VolumePolicy = "Keep"
+
+	// EraseVolumes also erases the volumes that an earlier restore has kept, because the cluster is being deleted.
+	EraseVolumes VolumePolicy = "Erase"
+)
 
 const scheme = "k3s-ssh://"
 
@@ -68,6 +85,14 @@ func (c Claim) SetOn(host *infrav1.KThreesSSHHost) {
 // Release returns the claim in the phase [Released].
 func (c Claim) Release(now time.Time) Claim {
 	return Claim{ID: c.ID, Machine: c.Machine, Phase: Released, ReleasedAt: metav1.NewTime(now)}
+}
+
+// ReleaseWith is like [Claim.Release], with a policy for the volumes of a Cluster.
+func (c Claim) ReleaseWith(volumes VolumePolicy, cluster string, now time.Time) Claim {
+	released := c.Release(now)
+	released.Cluster = cluster
+	released.Volumes = volumes
+	return released
 }
 
 // IDFor returns the ID with which a machine has or would claim a host, or "" if it has a different host.

@@ -48,9 +48,10 @@ func CheckFit(host *infrav1.KThreesSSHHost, now time.Time) string {
 // Check runs further checks, which may use the functions of package hostscript.
 func Check(checks string) string { return script("none", "true") + "\n" + checks }
 
-// Claim writes a claim if [Inspect] passes.
+// Claim writes a claim if [Inspect] passes, and if the host keeps no volumes for a cluster other than the claim's.
 func Claim(host *infrav1.KThreesSSHHost, c claim.Claim, now time.Time) string {
-	return script(c.ID, append([]string{"claim", host.Namespace + "/" + c.Machine, encode(cleanup(c.ID))}, requirements(host, now)...)...)
+	command := []string{"claim", host.Namespace + "/" + c.Machine, host.Namespace + "/" + c.Cluster, encode(cleanup(c.ID))}
+	return script(c.ID, append(command, requirements(host, now)...)...)
 }
 
 // Watch reports the state of a job, after waiting briefly for its end.

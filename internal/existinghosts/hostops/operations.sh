@@ -27,10 +27,19 @@ finish() {
 	[ ! -e "$state/addresses" ] || report_each address <"$state/addresses"
 	[ ! -e /etc/cluster-api/k3s/done ] || report bootstrapped
 	! has_cgroup_v1 || report cgroup 1
+	report_volumes
 	report name "$(uname -n)"
 	exit 0
 }
 trap finish EXIT
+
+# report_volumes prints more directories than a Report holds, so that an incomplete list is recognized.
+report_volumes() {
+	[ -n "$(kept_volumes)$(away_volume_disk)" ] || return 0
+	report kept-for "$(volume_record cluster)"
+	away_volume_disk | report_each kept-away
+	kept_volumes | sed -n 1,257p | report_each kept
+}
 
 is_running() {
 	[ -e "$job/lock" ] && ! flock -n "$job/lock" true 2>/dev/null && [ -e "$job/lock" ]
@@ -40,6 +49,7 @@ is_running() {
 inspect() {
 	[ ! -e "$state/machine" ] || return 0
 	require_tools
+	require_volume_disks "the host is refused"
 	require_unused
 	require_fit "$@"
 }
@@ -57,15 +67,15 @@ require_fit() {
 	done
 }
 
-# claim OWNER CLEANUP-SCRIPT ARGUMENTS-OF-INSPECT... writes the claim, unless the host has one.
+# claim OWNER NAMESPACE/CLUSTER CLEANUP-SCRIPT ARGUMENTS-OF-INSPECT... writes the claim, unless the host has one.
 claim() {
 	[ ! -e "$state/machine" ] || return 0
 	(umask 077 && mkdir -p "$run")
 	exec 9<"$run"
 	flock 9
 	[ ! -e "$state/machine" ] || return 0
-	(shift 2 && inspect "$@")
-	begin_claim "$2"
+	(shift 3 && inspect "$@")
+	begin_claim "$3" "$2"
 	echo "$1" >"$state/owner"
 	# Later, the host also has the address of the endpoint.
 	own_addresses >"$state/addresses"

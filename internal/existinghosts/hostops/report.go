@@ -30,6 +30,9 @@ type Report struct {
 	// Warnings has the findings of the checks that do not make the host unfit.
 	Warnings []string
 
+	// Volumes is the zero value unless the host keeps local volumes for a cluster.
+	Volumes KeptVolumes
+
 	// Membership is empty unless the operation has read it.
 	Membership Membership
 
@@ -52,7 +55,9 @@ func ParseReport(output string) (Report, *refusal.Error) {
 			r.Failure = message
 		} else if _, message, found := strings.Cut(line, "k3s-bootstrap: WARNING: "); found && len(r.Warnings) < maxWarnings {
 			r.Warnings = append(r.Warnings, message)
-		} else if key, value, found := hostreport.Cut(line); found {
+		} else if key, value, found := hostreport.Cut(line); key == "kept" {
+			r.Volumes.add(value)
+		} else if found {
 			r.set(key, text.Truncate(value, 250))
 		}
 	}
@@ -96,6 +101,10 @@ func (r *Report) set(key, value string) {
 		r.Membership.Keys = withKey(r.Membership.Keys, value)
 	case "authorized":
 		r.authorized = withKey(r.authorized, value)
+	case "kept-for":
+		r.Volumes.Cluster = value
+	case "kept-away":
+		r.Volumes.AwayDisk = value
 	case "changed":
 		r.changed = true
 	case "name":

@@ -36,6 +36,11 @@ elif [ -e "$state/owner" ]; then
 	exit
 fi
 
+keeps_all_volumes() {
+	[ "$(volume_record claim)" = "$machine" ]
+}
+! keeps_all_volumes || require_volume_disks "nothing was removed"
+
 # The scripts of K3s erase the directory, the network and the firewall rules of any kubelet, so they cannot run beside a different one.
 sign=$(different_kubernetes)
 [ -z "$sign" ] || fail "nothing was removed, because the host has a different Kubernetes ($sign). If you need it, remove the host from its pool," \
@@ -79,6 +84,7 @@ cleaned="$directories $shared_directories"
 # machine_mounts prints the mounts to detach: all but the host's own, which predate the claim or are in /etc/fstab.
 machine_mounts() {
 	mounts_below "$cleaned" | while read -r point; do
+		! is_kept_volumes "$(unescape "$point")" || continue
 		case $point in
 		# The killall script unmounts or deletes these, so they cannot stay.
 		/run/* | /var/lib/cni/* | /var/lib/kubelet/pods* | /var/lib/kubelet/plugins*) ;;
@@ -115,10 +121,10 @@ hide_mounts() {
 
 # The uninstall script deletes a directory that is a symbolic link. The next Machine would then use the root disk.
 restore_links() {
-	while read -r link target; do
+	{ cat "$state/links" && volume_record links; } | while read -r link target; do
 		mkdir -p "$target" "${link%/*}/"
 		[ -e "$link" ] || ln -s "$target" "$link"
-	done <"$state/links"
+	done
 }
 
 touch "$state/links"
@@ -173,6 +179,16 @@ for record in $(find "$state/files" -mindepth 1 -maxdepth 1 | sort -r); do
 		cp -p "$record/previous" "$path"
 	fi
 done
+
+# No Pod is running any more, so the volumes are final.
+if keeps_all_volumes; then
+	write_durably list "$(present_volumes)" "$volumes"
+else
+	erasable_volumes | while IFS= read -r volume; do
+		grep -qxF "$volume" "$volumes/list" || rm -rf "$volume" || fail "the volume $volume could not be erased. Delete it"
+	done
+fi
+[ ! -e "$volumes" ] || [ -n "$(kept_volumes)$(away_volume_disk)" ] || forget_volumes
 
 # A directory that is a mount point or a link is emptied, and stays.
 with_mounts "$cleaned" hide_mounts "find -H $cleaned -xdev -mindepth 1 ! -type d -exec rm -f {} +

@@ -33,6 +33,20 @@ previous=$own/previous
 attempts=$own/attempts
 vxlan=$own/vxlan
 
+# This directory exists while the host keeps local volumes for a cluster, whose restore has given the host a new claim or none. Each file
+# has one value in a line:
+#
+#   cluster   the cluster, as NAMESPACE/NAME; the other files count only while this one exists
+#   claim     the claim whose cleanup keeps all volumes; any other cleanup keeps only those of the list
+#   list      the directories of the kept volumes, as their PersistentVolumes name them
+#   earlier   the list from before that claim, for a canceled recovery
+#   storage   the directories that contain volumes
+#   erasable  those of them that the cleanup would empty
+#   hidden    the places that the cleanup must skip for them, escaped as in /etc/fstab
+#   links     those of them that are symbolic links, and their targets
+#   disks     their mount points, escaped
+volumes=/var/lib/cluster-api-k3s-volumes
+
 list_directories() {
 	directories="/etc/rancher/k3s /etc/rancher/node /etc/cluster-api/k3s /var/lib/rancher/k3s $data /var/lib/kubelet $units/k3s.service.d $units/k3s-agent.service.d"
 }
@@ -68,8 +82,12 @@ has_claim() {
 	[ "$(cat "$state/machine" 2>/dev/null)" = "${1-$machine}" ]
 }
 
-# begin_claim CLEANUP-SCRIPT prepares the state of a new claim.
+# begin_claim CLEANUP-SCRIPT [NAMESPACE/CLUSTER] prepares the state of a new claim.
 begin_claim() {
+	require_volume_disks "the host is refused"
+	[ -z "$(kept_volumes)" ] || [ "$(volume_record cluster)" = "${2:-}" ] ||
+		fail "the host is refused, because it keeps local volumes for cluster $(volume_record cluster), such as $(kept_volumes | sed -n 1p)." \
+			"Use the host for that cluster, or delete the directories that $volumes/list names"
 	rm -rf "$state" "$sentinel"
 	mkdir -m 700 "$state" "$state/files"
 	printf %s "$1" | base64 -d >"$state/cleanup.sh"
@@ -124,14 +142,18 @@ mounts_below() {
 	' - /proc/self/mounts | LC_ALL=C sort -r
 }
 
+escape() {
+	printf '%s\n' "$1" | sed 's/\\/\\134/g; s/ /\\040/g'
+}
+
 unescape() {
 	printf %b "$(printf %s "$1" | sed 's/\\/\\0/g')"
 }
 
 # with_mounts DIRECTORIES COMMAND... runs a command, and appends the mount points below the directories to its arguments. The data of
-# a previous server counts as mounted, so that no cleanup erases it.
+# a previous server and kept volumes count as mounted, so that no cleanup erases them.
 with_mounts() {
-	escaped=$(cat "$previous/kept" 2>/dev/null || true; mounts_below "$1")
+	escaped=$(cat "$previous/kept" 2>/dev/null || true; volume_record hidden; mounts_below "$1")
 	shift
 	set -f
 	for point in $escaped; do
@@ -139,6 +161,76 @@ with_mounts() {
 	done
 	set +f
 	"$@"
+}
+
+# volume_record NAME prints a file of $volumes, without empty lines. It prints nothing unless the host keeps volumes.
+volume_record() {
+	[ ! -e "$volumes/cluster" ] || [ ! -e "$volumes/$1" ] || sed '/^$/d' "$volumes/$1"
+}
+
+# kept_volumes prints the directories of the list that exist.
+kept_volumes() {
+	volume_record list | while IFS= read -r volume; do
+		[ ! -d "$volume" ] || printf '%s\n' "$volume"
+	done
+}
+
+# is_kept_volumes PATH reports whether a path must stay in place because of kept volumes: it is their storage directory, or is above or
+# below it. The directories that lead to PATH must not be symbolic links.
+is_kept_volumes() {
+	volume_record hidden | candidate=$(escape "$1")/ awk '
+		index($0 "/", ENVIRON["candidate"]) == 1 || index(ENVIRON["candidate"], $0 "/") == 1 { found = 1 }
+		END { exit !found }'
+}
+
+# mount_points prints the escaped mount points. It omits an automount whose disk is not mounted.
+mount_points() {
+	awk '$3 != "autofs" { print $2 }' /proc/self/mounts
+}
+
+# away_volume_disk prints the mount point of a disk with kept volumes that is not mounted, or nothing.
+away_volume_disk() {
+	volume_record disks | while read -r disk; do
+		# This triggers an automount.
+		[ -d "$(unescape "$disk")/." ] || true
+		mount_points | grep -qxF "$disk" || printf '%s\n' "$disk"
+	done | sed -n 1p
+}
+
+# require_volume_disks CONSEQUENCE
+require_volume_disks() {
+	[ -z "$(away_volume_disk)" ] || fail "$1, because the disk at $(away_volume_disk) has local volumes of cluster $(volume_record cluster)," \
+		"and is not mounted. Mount it. If it is lost, delete $volumes"
+}
+
+# present_volumes prints the directories of all volumes. A directory that the cleanup does not empty may have other files too.
+present_volumes() {
+	volume_record storage | while IFS= read -r storage; do
+		prefix=pvc-
+		! volume_record erasable | grep -qxF "$storage" || prefix=
+		for volume in "$storage/$prefix"*; do
+			[ ! -d "$volume" ] || [ "${volume##*/}" = lost+found ] || printf '%s\n' "$volume"
+		done
+	done
+}
+
+# erasable_volumes prints the directories of the volumes that a cleanup would erase if none were kept.
+erasable_volumes() {
+	volume_record erasable | while IFS= read -r storage; do
+		for volume in "$storage"/*; do
+			# A name with a newline would be read as two paths.
+			case $volume in *[[:cntrl:]]* | */lost+found) continue ;; esac
+			[ -d "$volume" ] || continue
+			mount_points | sed 's|$|/|' | grep -qF "$(escape "$(readlink -f "$volume")")/" || printf '%s\n' "$volume"
+		done
+	done
+}
+
+# forget_volumes ends the protection of the kept volumes, and deletes none of them.
+forget_volumes() {
+	rm -f "$volumes/cluster"
+	sync
+	rm -rf "$volumes"
 }
 
 # files_outside MOUNT-POINT... prints a file of each directory of K3s, and skips the mounts.

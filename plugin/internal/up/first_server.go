@@ -104,7 +104,7 @@ func (r *run) bootstrap(ctx context.Context, meanwhile func(), wayOut string) er
 		return nil
 	}
 	return access.OnEach([]*access.Host{first}, func(h *access.Host) error {
-		if err := h.Operate(ctx, hostops.Claim(object, claim.Claim{ID: id, Machine: machine.Name}, time.Now())); err != nil {
+		if err := h.Operate(ctx, hostops.Claim(object, claim.Claim{ID: id, Machine: machine.Name, Cluster: r.name}, time.Now())); err != nil {
 			return err
 		}
 		if h.Report.Claim != id {
