@@ -41,6 +41,19 @@ func HasAddress(host *infrav1.KThreesSSHHost, address string) bool {
 	})
 }
 
+// KeepsVolumesFor reports whether a host kept local volumes for a Cluster of its namespace at its last login.
+func KeepsVolumesFor(host *infrav1.KThreesSSHHost, cluster string) bool {
+	return host.Status.KeptVolumes.Cluster == host.Namespace+"/"+cluster
+}
+
+// IsFreeFor reports whether a host is available to the machines of a Cluster of its namespace. A host with kept volumes is available only
+// to their Cluster, and not to its successor of the same name.
+func IsFreeFor(host *infrav1.KThreesSSHHost, cluster string) bool {
+	keepsNone := host.Status.KeptVolumes.Cluster == ""
+	mayUse := keepsNone || KeepsVolumesFor(host, cluster)
+	return host.Status.State == infrav1.HostAvailable && mayUse && host.Annotations[infrav1.EraseVolumesAnnotation] == ""
+}
+
 // CgroupProblem says why a host cannot run a version that needs cgroup v2. It returns "" unless the host had cgroup v1 at its last login.
 func CgroupProblem(host *infrav1.KThreesSSHHost) string {
 	if !conditions.IsFalse(host, infrav1.CgroupV2Condition) {

@@ -9,6 +9,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
@@ -45,7 +46,17 @@ func NeedsConsent(machine *clusterv1.Machine) bool {
 	// A move or a restore drops the nodeRef, but keeps the provider ID and the record.
 	mayHaveNode := machine.Status.NodeRef.IsDefined() || machine.Spec.ProviderID != "" || Recorded(machine) != ""
 	deleted := conditions.GetReason(machine, clusterv1.MachineInfrastructureReadyCondition) == clusterv1.MachineInfrastructureDeletedReason
-	return mayHaveNode && !deleted && !HasConsent(machine)
+	return mayHaveNode && !deleted && !HasConsent(machine) && !StayOnHost(machine)
+}
+
+// SurviveRestore reports whether a restore keeps the local volumes of a server, because it runs on a KThreesSSHHost.
+func SurviveRestore(machine *clusterv1.Machine) bool {
+	return machine.Spec.InfrastructureRef.Kind == infrav1.MachineKind
+}
+
+// StayOnHost reports whether a restore has recorded that the deletion of a Machine keeps its local volumes.
+func StayOnHost(machine *clusterv1.Machine) bool {
+	return SurviveRestore(machine) && metav1.HasAnnotation(machine.ObjectMeta, infrav1.KeepVolumesAnnotation)
 }
 
 // Evidence is what is known about the volumes of one Machine, besides its record.

@@ -1,5 +1,5 @@
 // Package localvolume finds the PersistentVolumes that are lost with a Machine, and decides whether its deletion must wait for the
-// user's consent.
+// user's consent. After a restore, [Inspect] matches the volumes without a Node to the directories that existing hosts have kept.
 package localvolume
 
 import (
@@ -16,9 +16,11 @@ import (
 	"github.com/capk3s/capk3s/internal/text"
 )
 
+// NodeAnnotation names the Node of a volume that K3s' provisioner has created.
+const NodeAnnotation = "local.path.provisioner/selected-node"
+
 const (
 	provisionerAnnotation = "pv.kubernetes.io/provisioned-by"
-	nodeAnnotation        = "local.path.provisioner/selected-node"
 	localPathProvisioner  = "rancher.io/local-path"
 
 	volumesPerPage = 200
@@ -95,19 +97,42 @@ func nodeOf(volume *corev1.PersistentVolume) string {
 	if affinity == nil || affinity.Required == nil {
 		return ""
 	}
-	if node := volume.Annotations[nodeAnnotation]; node != "" {
+	if node := volume.Annotations[NodeAnnotation]; node != "" {
 		return node
 	}
 	// Older versions of the provisioner set only the affinity.
+	return pinnedNode(affinity)
+}
+
+// pinnedNode returns the Node that an affinity names, or "". affinity may be nil.
+func pinnedNode(affinity *corev1.VolumeNodeAffinity) string {
+	if names := nodeNamesIn(affinity); len(names) > 0 {
+		return *names[0]
+	}
+	return ""
+}
+
+// Pin replaces the Node that an affinity names, and keeps its other requirements.
+func Pin(affinity *corev1.VolumeNodeAffinity, node string) {
+	for _, name := range nodeNamesIn(affinity) {
+		*name = node
+	}
+}
+
+// nodeNamesIn returns pointers to the values of the requirements that select one Node by its name.
+func nodeNamesIn(affinity *corev1.VolumeNodeAffinity) (names []*string) {
+	if affinity == nil || affinity.Required == nil {
+		return nil
+	}
 	for _, term := range affinity.Required.NodeSelectorTerms {
 		for _, requirement := range slices.Concat(term.MatchExpressions, term.MatchFields) {
 			namesNode := requirement.Key == corev1.LabelHostname || requirement.Key == metav1.ObjectNameField
-			if namesNode && len(requirement.Values) == 1 {
-				return requirement.Values[0]
+			if namesNode && requirement.Operator != corev1.NodeSelectorOpNotIn && len(requirement.Values) == 1 {
+				names = append(names, &requirement.Values[0])
 			}
 		}
 	}
-	return ""
+	return names
 }
 
 // volumeFields lists the fields that [Of] reads. It omits the capacity, because parsing a hostile quantity can take minutes.
@@ -124,14 +149,21 @@ type volumeFields struct {
 	Status corev1.PersistentVolumeStatus `json:"status"`
 }
 
+func (f *volumeFields) volume() *corev1.PersistentVolume {
+	spec := corev1.PersistentVolumeSpec{
+		ClaimRef: f.Spec.ClaimRef, NodeAffinity: f.Spec.NodeAffinity, PersistentVolumeReclaimPolicy: f.Spec.ReclaimPolicy,
+		Local: f.Spec.Local, HostPath: f.Spec.HostPath,
+	}
+	return &corev1.PersistentVolume{ObjectMeta: f.Metadata, Spec: spec, Status: f.Status}
+}
+
+// Kind is the kind of a PersistentVolume.
+var Kind = corev1.SchemeGroupVersion.WithKind("PersistentVolume")
+
 // List returns the local volumes of a workload cluster.
 func List(ctx context.Context, reader client.Reader) (volumes []Volume, _ error) {
-	err := isolation.EachItem(ctx, reader, corev1.SchemeGroupVersion.WithKind("PersistentVolume"), volumesPerPage, func(item *volumeFields) error {
-		spec := corev1.PersistentVolumeSpec{
-			ClaimRef: item.Spec.ClaimRef, NodeAffinity: item.Spec.NodeAffinity, PersistentVolumeReclaimPolicy: item.Spec.ReclaimPolicy,
-			Local: item.Spec.Local, HostPath: item.Spec.HostPath,
-		}
-		if volume, isLocal := Of(&corev1.PersistentVolume{ObjectMeta: item.Metadata, Spec: spec, Status: item.Status}); isLocal {
+	err := isolation.EachItem(ctx, reader, Kind, volumesPerPage, func(item *volumeFields) error {
+		if volume, isLocal := Of(item.volume()); isLocal {
 			volumes = append(volumes, volume)
 		}
 		return nil

@@ -31,7 +31,7 @@ func TestOf_CountsTheVolumesWhoseDataIsKept(t *testing.T) {
 		"a static volume, not bound": {phase: corev1.VolumeAvailable, policy: retain, static: true, noClaim: true},
 	} {
 		volume := &corev1.PersistentVolume{
-			Name: "pvc-1", Annotations: map[string]string{nodeAnnotation: "n"},
+			Name: "pvc-1", Annotations: map[string]string{NodeAnnotation: "n"},
 			Spec: corev1.PersistentVolumeSpec{
 				PersistentVolumeReclaimPolicy: tc.policy,
 				PersistentVolumeSource:        corev1.PersistentVolumeSource{Local: &corev1.LocalVolumeSource{}},

@@ -222,6 +222,33 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              keptVolumes:
+                description: keptVolumes are the local volumes that the host has kept
+                  through a restore, and that no machine uses again yet.
+                properties:
+                  awayDisk:
+                    description: awayDisk is the mount point of a disk with volumes
+                      that is not mounted. Those volumes are not listed.
+                    maxLength: 512
+                    type: string
+                  cluster:
+                    description: cluster is the namespace and the name of the only
+                      Cluster that can use the host, joined by a slash.
+                    maxLength: 512
+                    type: string
+                  directories:
+                    description: directories are the paths of the volumes on the host.
+                    items:
+                      maxLength: 512
+                      type: string
+                    maxItems: 256
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  truncated:
+                    description: truncated is true if the host has more directories
+                      than are listed.
+                    type: boolean
+                type: object
               machine:
                 description: machine is the name of the KThreesSSHMachine that has
                   the host.

@@ -60,6 +60,10 @@ const (
 	// WaitingForConsentCondition is true while the local volumes of a server delay its deletion.
 	WaitingForConsentCondition = "WaitingForConsent"
 
+	// LocalVolumesAvailableCondition is false while a local volume has no Node. It is true if a host only keeps directories that no volume
+	// uses, and is absent otherwise.
+	LocalVolumesAvailableCondition = "LocalVolumesAvailable"
+
 	// ReconciledCondition is false while the operator keeps failing with an error, which is in its message. It is absent otherwise.
 	ReconciledCondition = "Reconciled"
 
@@ -276,6 +280,14 @@ const (
 	LocalVolumesReason = "LocalVolumes"
 	// LocalVolumesUnknownReason means that the deletion of a Machine waits, because its local volumes cannot be listed.
 	LocalVolumesUnknownReason = "LocalVolumesUnknown"
+	// MovingVolumesReason means that the operator is about to give local volumes a new Node.
+	MovingVolumesReason = "MovingVolumes"
+	// VolumesAwayReason means that a local volume may be on an existing host that the cluster cannot use now.
+	VolumesAwayReason = "VolumesAway"
+	// VolumesLostReason means that the Node of a local volume no longer exists, and that no host keeps its directory.
+	VolumesLostReason = "VolumesLost"
+	// UnusedDirectoriesReason means that a host keeps the directory of a volume that the restored snapshot does not have.
+	UnusedDirectoriesReason = "UnusedDirectories"
 	// NotWaitingReason means that no server waits for consent.
 	NotWaitingReason = "NotWaiting"
 	// ListedBeforeOutageReason means that the local volumes were listed just before the workload cluster became unreachable.

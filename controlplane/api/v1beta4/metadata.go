@@ -98,6 +98,13 @@ const (
 	// DiskHookAnnotation is the pre-terminate hook of every protected Machine. It keeps the Machine's disk during the wait.
 	DiskHookAnnotation = clusterv1.PreTerminateDeleteHookAnnotationPrefix + "/k3s-local-volumes"
 
+	// YieldsToVolumesAnnotation marks a server without local volumes that is replaced after a restore, so that its successor gets an
+	// unused host with volumes. The value is the name of that host.
+	YieldsToVolumesAnnotation = "controlplane.cluster.x-k8s.io/k3s-yields-to-volumes"
+
+	// ReclaimPolicyAnnotation on a PersistentVolume records its reclaim policy while the operator recreates it for a new Node.
+	ReclaimPolicyAnnotation = "controlplane.cluster.x-k8s.io/k3s-reclaim-policy"
+
 	// RetiredAnnotation marks a deleted server that has left the control plane, and remains only for its local volumes. It counts as
 	// no replica.
 	RetiredAnnotation = "controlplane.cluster.x-k8s.io/k3s-retired"

@@ -14,6 +14,18 @@ const (
 	// CheckedAnnotation is the last value of CheckAnnotation whose result is in the host's Ready condition.
 	CheckedAnnotation = "infrastructure.cluster.x-k8s.io/k3s-checked"
 
+	// KeepVolumesAnnotation on a Machine makes the cleanup of its host keep the local volumes for the cluster. The control plane sets it
+	// before a restore deletes the Machine.
+	KeepVolumesAnnotation = "infrastructure.cluster.x-k8s.io/k3s-keep-volumes"
+
+	// VolumesInUseAnnotation on a KThreesSSHHost lists the kept volumes that its machine uses again. The control plane sets it, and the
+	// infrastructure provider removes it once the host has recorded them.
+	VolumesInUseAnnotation = "infrastructure.cluster.x-k8s.io/k3s-volumes-in-use"
+
+	// EraseVolumesAnnotation on an unused KThreesSSHHost names a deleted Cluster, whose kept volumes are to be erased. Only the operator
+	// may write it.
+	EraseVolumesAnnotation = "infrastructure.cluster.x-k8s.io/k3s-erase-volumes"
+
 	// HostLabel is the label of a Node that has the name of its KThreesSSHHost.
 	HostLabel = "infrastructure.cluster.x-k8s.io/k3s-host"
 )

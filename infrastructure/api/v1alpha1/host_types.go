@@ -79,6 +79,30 @@ const (
 	HostUnavailable HostState = "Unavailable"
 )
 
+// KeptVolumes describes the local volumes that no cleanup of a host erases until their Cluster is deleted.
+type KeptVolumes struct {
+	// cluster is the namespace and the name of the only Cluster that can use the host, joined by a slash.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	Cluster string `json:"cluster,omitempty"`
+
+	// directories are the paths of the volumes on the host.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=256
+	// +kubebuilder:validation:items:MaxLength=512
+	Directories []string `json:"directories,omitempty"`
+
+	// truncated is true if the host has more directories than are listed.
+	// +optional
+	Truncated bool `json:"truncated,omitempty"`
+
+	// awayDisk is the mount point of a disk with volumes that is not mounted. Those volumes are not listed.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	AwayDisk string `json:"awayDisk,omitempty"`
+}
+
 // KThreesSSHHostStatus is the result of the last connection to a host.
 type KThreesSSHHostStatus struct {
 	// conditions has the condition Ready.
@@ -107,6 +131,10 @@ type KThreesSSHHostStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32
 	Addresses []clusterv1.MachineAddress `json:"addresses,omitempty"`
+
+	// keptVolumes are the local volumes that the host has kept through a restore, and that no machine uses again yet.
+	// +optional
+	KeptVolumes KeptVolumes `json:"keptVolumes,omitempty,omitzero"`
 
 	// observedRevision identifies the object, spec and claim for which the host was last read. Its format may change.
 	// +optional

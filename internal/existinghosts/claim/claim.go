@@ -9,6 +9,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"regexp"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -110,7 +111,37 @@ func IDFor(machine *infrav1.KThreesSSHMachine, host string) string {
 }
 
 // NodeName returns the name of a claim's Node. A reused name would collide with the provider ID of a stale or restored Node.
-func NodeName(host, id string) string { return host + "-" + id[len(scheme):][:6] }
+func NodeName(host, id string) string { return host + "-" + id[len(scheme):][:nodeSuffixLength] }
+
+const nodeSuffixLength = 6
+
+// IsNodeOf reports whether a Node has the name that some claim of a host would give it.
+func IsNodeOf(node, host string) bool {
+	suffix, found := strings.CutPrefix(node, host+"-")
+	return found && len(suffix) == nodeSuffixLength
+}
+
+// VolumesInUse is the content of [infrav1.VolumesInUseAnnotation].
+type VolumesInUse struct {
+	// ID is the claim that uses the directories. The request lapses with that claim.
+	ID          string   `json:"id"`
+	Directories []string `json:"directories"`
+}
+
+// VolumesInUseOf returns the zero value if a host's annotation is missing or malformed.
+func VolumesInUseOf(host *infrav1.KThreesSSHHost) VolumesInUse {
+	var inUse VolumesInUse
+	if json.Unmarshal([]byte(host.Annotations[infrav1.VolumesInUseAnnotation]), &inUse) != nil {
+		return VolumesInUse{}
+	}
+	return inUse
+}
+
+// SetOn writes the annotation.
+func (v VolumesInUse) SetOn(host *infrav1.KThreesSSHHost) {
+	encoded, _ := json.Marshal(v) // Strings can always be encoded.
+	metav1.SetMetaDataAnnotation(&host.ObjectMeta, infrav1.VolumesInUseAnnotation, string(encoded))
+}
 
 // Revision identifies the state of a host's object for which its status is valid. It includes the UID, because a restored status
 // describes the past.

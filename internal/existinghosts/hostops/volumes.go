@@ -60,6 +60,11 @@ func EraseKeptVolumes(cluster string) string {
 	return scriptWith("none", volumes, "erase_kept_volumes", cluster)
 }
 
+// EraseUnclaimedVolumes is like [EraseKeptVolumes], but changes nothing if the host has a claim.
+func EraseUnclaimedVolumes(cluster string) string {
+	return scriptWith("none", volumes+"has_claim '' || exit 0\n", "erase_kept_volumes", cluster)
+}
+
 // CleanupReleased applies the volume policy of a released claim, and then starts its [Cleanup].
 func CleanupReleased(namespace string, c claim.Claim) string {
 	cluster := namespace + "/" + c.Cluster

@@ -9,7 +9,6 @@ keep_volumes() (
 	# shellcheck source=/dev/null
 	[ ! -e "$state/settings" ] || . "$state/settings"
 	list_directories
-	command -v unshare >/dev/null || fail "the local volumes cannot be kept, because the host has no unshare. Install it"
 	require_volume_disks "nothing was changed"
 	[ -n "$keeper" ] || [ -z "$(kept_volumes)" ] || [ "$(volume_record cluster)" = "$cluster" ] ||
 		fail "the host keeps local volumes for cluster $(volume_record cluster). Use the host for that cluster, or delete the directories that $volumes/list names"
@@ -53,6 +52,7 @@ points_above() {
 
 # record_storage DIRECTORY
 record_storage() {
+	command -v unshare >/dev/null || fail "the local volumes cannot be kept, because the host has no unshare. Install it"
 	real=$(readlink -f "$1")
 	disk=$(mount_points | points_above "$real" | LC_ALL=C sort | tail -n 1)
 	[ -z "$disk" ] || add_durably disks "$disk" "$volumes"
