@@ -10,6 +10,9 @@
 //  6. The host controller erases the host, if its disk still has that claim.
 //  7. When the host's object is deleted too, the host controller revokes its key, if "clusterctl k3s up" has authorized it.
 //
+// If a restore deletes the Machine, the release keeps the host's local volumes. Only that cluster can then claim the host, until the
+// control plane reports that its new Node uses them, or the Cluster is deleted.
+//
 // A missing machine authorizes nothing, because a move or a restore may not have created it yet. At rest, neither controller connects,
-// unless an annotation requests a check.
+// unless an annotation requests it.
 package controllers

@@ -55,6 +55,12 @@ func (p *Provider) contactHost(ctx context.Context, s *hostScope) (time.Duration
 	report, failure := p.run(ctx, host, s.script())
 	result := s.conclude(report, failure)
 	before, wasQuarantined := claim.Of(host), host.Status.State == infrav1.HostQuarantined
+	if failure == nil {
+		// The volumes are listed before their release ends. A waiting machine would otherwise take a spare host in between.
+		if err := p.patchStatus(ctx, host, func() { host.Status.KeptVolumes = keptVolumesOf(report) }); err != nil {
+			return 0, err
+		}
+	}
 	if err := p.patch(ctx, host, func() { result.claim.SetOn(host) }); err != nil {
 		return 0, err
 	}
@@ -75,6 +81,9 @@ func (p *Provider) contactHost(ctx context.Context, s *hostScope) (time.Duration
 	}
 	if err == nil && s.checkRequested() {
 		err = p.patch(ctx, host, func() { host.Annotations[infrav1.CheckedAnnotation] = host.Annotations[infrav1.CheckAnnotation] })
+	}
+	if err == nil && failure == nil {
+		err = p.patch(ctx, host, s.endVolumeRequests)
 	}
 	switch {
 	case err != nil, s.settled():

@@ -155,7 +155,7 @@ func (p *Provider) leave(ctx context.Context, host *infrav1.KThreesSSHHost, secr
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	result.failure = target.Use(ctx, func(connection *sshclient.Connection) (failure *refusal.Error) {
-		if result.disk, failure = finishCleanup(connection, recorded); failure != nil {
+		if result.disk, failure = finishCleanup(connection, host.Namespace, recorded); failure != nil {
 			return failure
 		}
 		if result.user, err = p.findUser(ctx, host, cmp.Or(result.disk.Claim, recorded.ID)); result.user != "" || err != nil {
@@ -183,10 +183,10 @@ func (p *Provider) noClusterPaused(ctx context.Context, namespace string) (*refu
 
 // finishCleanup runs the cleanup of a released claim for at most [cleanupTimeout], and returns the state of the disk. It only reads
 // the disk for any other claim.
-func finishCleanup(connection *sshclient.Connection, recorded claim.Claim) (hostops.Report, *refusal.Error) {
+func finishCleanup(connection *sshclient.Connection, namespace string, recorded claim.Claim) (hostops.Report, *refusal.Error) {
 	script := hostops.ReadMembership()
 	if recorded.Phase == claim.Released {
-		script = hostops.Cleanup(recorded.ID)
+		script = hostops.CleanupReleased(namespace, recorded)
 	}
 	// Each script waits on the host for the end of the job.
 	for deadline := time.Now().Add(cleanupTimeout); ; script = hostops.Watch(recorded.ID, hostops.CleanupJob) {

@@ -40,7 +40,7 @@ func (s *hostScope) holder(id string) (found *infrav1.KThreesSSHMachine) {
 func (s *hostScope) settled() bool {
 	inUse := s.host.Status.State == infrav1.HostClaimed && s.holder(claim.Of(s.host).ID) != nil
 	stable := inUse || s.host.Status.State == infrav1.HostAvailable
-	return stable && claim.Verified(s.host) && !s.checkRequested()
+	return stable && claim.Verified(s.host) && !s.checkRequested() && !s.volumesRequested()
 }
 
 // checkRequested reports whether the annotations request a login that has not been attempted yet.
@@ -49,10 +49,10 @@ func (s *hostScope) checkRequested() bool {
 	return request != "" && request != s.host.Annotations[infrav1.CheckedAnnotation]
 }
 
-// attempt is the key of the backoff. It changes with the object, with a request for a login, and when a restore creates the machine of
+// attempt is the key of the backoff. It changes with the object, with a request in an annotation, and when a restore creates the machine of
 // the disk's claim.
 func (s *hostScope) attempt() string {
-	return fmt.Sprint(claim.Revision(s.host), s.holder(s.host.Status.ProviderID) != nil, s.host.Annotations[infrav1.CheckAnnotation])
+	return fmt.Sprint(claim.Revision(s.host), s.holder(s.host.Status.ProviderID) != nil, s.host.Annotations[infrav1.CheckAnnotation], s.volumesRequested())
 }
 
 // claims reports whether the claim is to be written. That is never so for a machine that already has its host, although a backup
@@ -68,9 +68,13 @@ func (s *hostScope) script() string {
 	case c.Phase == claim.Released && s.host.Status.State == infrav1.HostCleaning:
 		return hostops.Watch(c.ID, hostops.CleanupJob)
 	case c.Phase == claim.Released:
-		return hostops.Cleanup(c.ID)
+		return hostops.CleanupReleased(s.host.Namespace, c)
 	case s.claims():
 		return hostops.Claim(s.host, c, s.now)
+	case s.returnsVolumes():
+		return hostops.ReturnVolumes(c.ID, claim.VolumesInUseOf(s.host).Directories)
+	case s.erasesVolumes():
+		return hostops.EraseUnclaimedVolumes(s.host.Status.KeptVolumes.Cluster)
 	}
 	return hostops.Inspect(s.host, s.now)
 }

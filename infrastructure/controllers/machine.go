@@ -124,6 +124,8 @@ func ownerName(machine *infrav1.KThreesSSHMachine) string {
 	return ""
 }
 
+func (s *machineScope) clusterName() string { return s.machine.Labels[clusterv1.ClusterNameLabel] }
+
 // paused includes clusterctl move, which deletes objects before it removes their finalizers.
 func (s *machineScope) paused() bool {
 	clusterPaused := s.cluster != nil && ptr.Deref(s.cluster.Spec.Paused, false)

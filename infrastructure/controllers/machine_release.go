@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
@@ -18,6 +19,11 @@ const cleanupTimeout = 5 * time.Minute
 // release has the host of a deleted machine erased, if that is allowed. It returns nil once the deletion may finish.
 func (p *Provider) release(ctx context.Context, s *machineScope) error {
 	released, wait := planRelease(s, time.Now())
+	if released.Volumes == claim.EraseVolumes {
+		if err := p.giveUpKeptVolumes(ctx, s); err != nil {
+			return err
+		}
+	}
 	if released.ID != "" {
 		if err := p.patch(ctx, s.host, func() { released.SetOn(s.host) }); err != nil {
 			return err
@@ -59,7 +65,18 @@ func planRelease(s *machineScope, now time.Time) (released claim.Claim, wait *re
 	case conditions.GetReason(s.owner, clusterv1.MachineDeletingCondition) != clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason:
 		return claim.Claim{}, refusal.Wait(clusterv1.DeletingReason, "Waiting for the drain and the hooks of Machine %s", s.owner.Name)
 	}
-	return own.Release(now), waitForCleanup(s.host, cleanupTimeout)
+	return s.releaseOf(own, now), waitForCleanup(s.host, cleanupTimeout)
+}
+
+// releaseOf returns the release of a claim whose Machine is being deleted. A missing Cluster does not authorize erasing kept volumes.
+func (s *machineScope) releaseOf(own claim.Claim, now time.Time) claim.Claim {
+	switch {
+	case s.cluster != nil && !s.cluster.DeletionTimestamp.IsZero():
+		return own.ReleaseWith(claim.EraseVolumes, s.clusterName(), now)
+	case metav1.HasAnnotation(s.owner.ObjectMeta, infrav1.KeepVolumesAnnotation):
+		return own.ReleaseWith(claim.KeepVolumes, s.clusterName(), now)
+	}
+	return own.Release(now)
 }
 
 // clusterDeleted reports whether the machine is part of a teardown. No replacement waits then, and the management cluster may be

@@ -85,7 +85,7 @@ func (p *Provider) readReplaceable(ctx context.Context, s *machineScope) (*metav
 	if err := p.Client.List(ctx, spares, client.InNamespace(machine.Namespace), client.MatchingFields{spareIndex: machine.Spec.Pool}); err != nil {
 		return nil, err
 	}
-	if len(spares.Items) > 0 {
+	if slices.ContainsFunc(spares.Items, func(host infrav1.KThreesSSHHost) bool { return existinghosts.IsFreeFor(&host, s.clusterName()) }) {
 		return result(metav1.ConditionTrue, existinghosts.SpareHostReason, ""), nil
 	}
 	return result(metav1.ConditionFalse, existinghosts.NoSpareHostReason,
