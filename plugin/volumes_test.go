@@ -7,7 +7,10 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
@@ -55,4 +58,19 @@ func TestReplacement_SaysThatItWaitsForTheLocalVolumes(t *testing.T) {
 		}
 		workload.Close()
 	}
+}
+
+func TestRestore_SaysWhichLocalVolumesItKeeps(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t)
+	for name, kind := range map[string]string{"host": infrav1.MachineKind, "cloud": "AWSMachine"} {
+		env.Create(t, envtest.Machine(f.cluster, name, envtest.OfControlPlane(f.controlPlane), func(m *clusterv1.Machine) {
+			m.Annotations = map[string]string{controlplanev1.LocalVolumesAnnotation: "shop/" + name}
+			m.Spec.InfrastructureRef.Kind = kind
+		}))
+	}
+	printed := f.run(t, "restore", "c", "--from", "/srv/snapshot", "--dry-run").err
+	assert.Contains(t, printed, "the host of Machine host keeps the local volumes of the claims shop/host")
+	assert.Contains(t, printed, "the restore deletes Machine cloud with the local volumes of the claims shop/cloud")
+	assert.NotContains(t, printed, "deletes Machine host")
 }

@@ -156,7 +156,7 @@ func (p *plan) keepsData(s *scope, d disruption) *refusal.Error {
 		return nil
 	}
 	surplus := len(s.Active()) > s.Replicas()
-	replaceable := s.ControlPlane.Spec.Rollout.Strategy.ReplacesMachines() || s.etcd().NeverWorked(d.delete)
+	replaceable := s.ControlPlane.Spec.Rollout.Strategy.ReplacesMachines() || s.etcd().NeverWorked(d.delete) || s.yielding().Has(d.delete)
 	if !surplus && !replaceable {
 		return refusal.New(controlplanev1.ReplacementRequiredReason, "Keeping Machine %s, because the rollout strategy does not replace servers. %s. "+
 			"To allow that, %s", d.delete.Name, inplace.ReplacementErases, inplace.AllowReplacement(s.Cluster))

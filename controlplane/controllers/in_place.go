@@ -239,6 +239,9 @@ func (s *scope) updatesInPlace(machine *clusterv1.Machine) bool {
 
 // toReplace returns the active Machines that a rollout replaces.
 func (s *scope) toReplace() collections.Machines {
+	if yielding := s.yielding(); len(yielding) > 0 {
+		return yielding
+	}
 	switch strategy := &s.ControlPlane.Spec.Rollout.Strategy; {
 	case strategy.Type != controlplanev1.InPlace:
 		return s.outdated()

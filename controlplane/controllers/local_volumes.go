@@ -13,6 +13,7 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/volumehold"
+	"github.com/capk3s/capk3s/controlplane/internal/volumemove"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/localvolume"
 	"github.com/capk3s/capk3s/internal/text"
@@ -24,6 +25,15 @@ import (
 
 // LocalVolumesReconciler sets and releases those hooks. It runs beside [Reconciler] and shares its cluster cache.
 type LocalVolumesReconciler = volumehold.Reconciler
+
+// VolumeMoveReconciler gives the volumes that existing hosts have kept through a restore to their new Nodes, and reports lost volumes.
+type VolumeMoveReconciler = volumemove.Reconciler
+
+// yielding returns the servers that [VolumeMoveReconciler] has selected for replacement. That is the last step of a restore, which has
+// replaced all servers anyway, so it does not depend on the rollout strategy.
+func (s *scope) yielding() collections.Machines {
+	return s.Active().Filter(collections.HasAnnotationKey(controlplanev1.YieldsToVolumesAnnotation))
+}
 
 // localVolumes is the result of listing the workload cluster's local volumes.
 type localVolumes struct {
@@ -140,13 +150,13 @@ func (p *plan) awaitConsent(machine string, hold *refusal.Error) *refusal.Error 
 	return hold
 }
 
-// restoreHolds returns the consent that a restore lacks, by the name of the Machine.
+// restoreHolds returns the consent that a restore lacks, by the name of the Machine. A KThreesSSHHost keeps its volumes, and needs none.
 func (s *scope) restoreHolds() map[string]*refusal.Error {
 	holds := map[string]*refusal.Error{}
 	for name, machine := range s.Machines {
 		neverServed := name == s.record.Machine && !s.record.Served
 		released := !machine.DeletionTimestamp.IsZero() && !metav1.HasAnnotation(machine.ObjectMeta, controlplanev1.DiskHookAnnotation)
-		if neverServed || released {
+		if neverServed || released || localvolume.SurviveRestore(machine) {
 			continue
 		}
 		if hold := s.volumesHold(machine, "A restore replaces all servers, and a snapshot has no volumes"); hold != nil {

@@ -148,6 +148,30 @@ func TestDecide_RejectsARestoreThatWouldDiscardVolumes(t *testing.T) {
 	assert.Len(t, decide(s).discard, 3)
 }
 
+func TestDecide_RestoresOnExistingHostsWithoutConsentForTheVolumes(t *testing.T) {
+	withVolumes := func(s *scope) *scope {
+		s.Machines["m1"].Annotations[controlplanev1.LocalVolumesAnnotation] = "shop/orders"
+		s.Machines["m1"].Spec.InfrastructureRef.Kind = infrav1.MachineKind
+		return s
+	}
+	assert.True(t, decide(withVolumes(newLostCluster(3))).record.Restores())
+	assert.Len(t, decide(withVolumes(newDiscardingCluster())).discard, 3)
+}
+
+func TestDecide_ReplacesAYieldingServerWithAnyStrategyUnlessItHasVolumes(t *testing.T) {
+	s := protectedScope()
+	strategy := &s.ControlPlane.Spec.Rollout.Strategy
+	strategy.Type = controlplanev1.InPlace
+	strategy.InPlace.Fallback = controlplanev1.FallbackNever
+	strategy.RollingUpdate.MaxSurge = new(intstr.FromInt32(0))
+	s.Machines["m1"].Annotations[controlplanev1.YieldsToVolumesAnnotation] = "pi1"
+	assert.Nil(t, decide(s).delete)
+
+	s.volumes.claims = localvolume.Claims{}
+	p := decide(s)
+	assert.Same(t, s.Machines["m1"], p.delete, waitMessages(p))
+}
+
 func makeUnreachable(s *scope, name string, since time.Duration) {
 	s.workload.Nodes[name].Status.Conditions[0] = corev1.NodeCondition{
 		Type: corev1.NodeReady, Status: corev1.ConditionUnknown, LastTransitionTime: metav1.NewTime(s.now.Add(-since)),

@@ -137,7 +137,11 @@ func (r *Reconciler) readHosts(ctx context.Context, s *scope) {
 	if s.hosts, err = hostpool.Read(ctx, r.APIReader, s.Template, s.now); err != nil {
 		ctrl.LoggerFrom(ctx).Info("Failed to read the existing hosts. Continuing without checking them", "cause", err.Error())
 	}
-	if spec := &s.ControlPlane.Spec; s.hosts != nil && s.ControlPlane.Status.Version != "" {
+	if s.hosts == nil {
+		return
+	}
+	s.hosts.Cluster = s.Cluster.Name
+	if spec := &s.ControlPlane.Spec; s.ControlPlane.Status.Version != "" {
 		s.hosts.NeedsCgroupV2 = k3srelease.BeginsToNeedCgroupV2(s.ControlPlane.Status.Version, spec.Version, &spec.KThreesConfigSpec)
 	}
 }

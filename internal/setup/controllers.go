@@ -67,6 +67,16 @@ func addControllers(ctx context.Context, mgr ctrl.Manager, o *options) error {
 	if err != nil {
 		return fmt.Errorf("adding the control plane provider: %w", err)
 	}
+	err = (&controlplanecontrollers.VolumeMoveReconciler{
+		Client:           mgr.GetClient(),
+		APIReader:        mgr.GetAPIReader(),
+		ClusterCache:     clusterCache,
+		Recorder:         eventlog.Recorder(mgr.GetEventRecorder("volumemove"), mgr.GetLogger()),
+		WatchFilterValue: o.watchFilter,
+	}).SetupWithManager(ctx, mgr, controllerOptions)
+	if err != nil {
+		return err
+	}
 	if err := addHostedController(mgr, o); err != nil {
 		return err
 	}

@@ -46,6 +46,9 @@ type Pool struct {
 	Hosts []infrav1.KThreesSSHHost
 	Now   time.Time
 
+	// Cluster is the name of the servers' Cluster. They cannot use a host that keeps the volumes of a different one.
+	Cluster string
+
 	// NeedsCgroupV2 is true if a new server cannot use a host with cgroup v1.
 	NeedsCgroupV2 bool
 }
@@ -99,7 +102,7 @@ func (p *Pool) ForSuccessor(released []string) Verdict {
 		}
 	}
 	for i := range p.Hosts {
-		if host := &p.Hosts[i]; host.Spec.Pool == p.Name && host.Status.State == infrav1.HostAvailable {
+		if host := &p.Hosts[i]; host.Spec.Pool == p.Name && existinghosts.IsFreeFor(host, p.Cluster) {
 			candidates = append(candidates, host)
 		}
 	}

@@ -17,6 +17,8 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/rendered"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/internal/localvolume"
 	"github.com/capk3s/capk3s/internal/spec/clusternetwork"
 	"github.com/capk3s/capk3s/internal/spec/encryption"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -178,8 +180,14 @@ func (w *Writer) Release(ctx context.Context, machine *clusterv1.Machine) error 
 	return nil
 }
 
-// Discard deletes a Machine that is not part of the restored cluster. It skips the drain and the removal of the etcd member.
+// Discard deletes a Machine that is not part of the restored cluster. It skips the drain and the removal of the etcd member. An
+// existing host keeps its local volumes.
 func (w *Writer) Discard(ctx context.Context, machine *clusterv1.Machine) error {
+	if localvolume.SurviveRestore(machine) && !localvolume.StayOnHost(machine) {
+		if err := w.annotate(ctx, machine, []string{infrav1.KeepVolumesAnnotation}); err != nil {
+			return fmt.Errorf("recording that the host of Machine %s keeps its local volumes: %w", machine.Name, err)
+		}
+	}
 	if !machine.DeletionTimestamp.IsZero() && !etcd.HasHook(machine) {
 		return nil
 	}

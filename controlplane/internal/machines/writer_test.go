@@ -13,6 +13,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/internal/localvolume"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -52,5 +54,21 @@ func TestKeepLastServersUndrained_AppliesOnlyIfNoOtherServerExists(t *testing.T)
 		require.NoError(t, w.keepLastServersUndrained(t.Context()))
 		require.NoError(t, w.Client.Get(t.Context(), client.ObjectKeyFromObject(deleted), deleted))
 		assert.Equal(t, excluded, metav1.HasAnnotation(deleted.ObjectMeta, clusterv1.ExcludeNodeDrainingAnnotation), "%d servers", servers)
+	}
+}
+
+func TestDiscard_RecordsThatAnExistingHostKeepsItsVolumes(t *testing.T) {
+	for kind, keeps := range map[string]bool{infrav1.MachineKind: true, "DockerMachine": false} {
+		w := &Writer{Desired: *newDesired(1), Written: func(string) {}}
+		deleted := w.Machines["m0"]
+		deleted.Spec.InfrastructureRef.Kind = kind
+		deleted.Spec.ProviderID = "id"
+		deleted.DeletionTimestamp = new(metav1.NewTime(testTime))
+		deleted.Finalizers = []string{clusterv1.MachineFinalizer}
+		w.Client = newClient(t, deleted)
+		require.NoError(t, w.Discard(t.Context(), deleted))
+		require.NoError(t, w.Client.Get(t.Context(), client.ObjectKeyFromObject(deleted), deleted))
+		assert.Equal(t, keeps, metav1.HasAnnotation(deleted.ObjectMeta, infrav1.KeepVolumesAnnotation), kind)
+		assert.Equal(t, !keeps, localvolume.NeedsConsent(deleted), kind)
 	}
 }

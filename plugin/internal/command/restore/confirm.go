@@ -49,7 +49,7 @@ func warnOfHeldServers(ctx context.Context, s *target.Scope, f *restoreFlags, ou
 		cluster, strings.Join(held, ", "), effect)
 }
 
-// warnOfVolumes names the claims that a restore would delete. It reads only the operator's records, because the cluster is usually
+// warnOfVolumes names the claims that a restore would delete or keep. It reads only the operator's records, because the cluster is usually
 // unreachable. [warnOfHeldServers] reports a failure to list the Machines.
 func warnOfVolumes(ctx context.Context, s *target.Scope, out io.Writer) {
 	machines, _ := s.Machines(ctx, client.HasLabels{clusterv1.MachineControlPlaneLabel})
@@ -57,6 +57,11 @@ func warnOfVolumes(ctx context.Context, s *target.Scope, out io.Writer) {
 		machine := &machines[i]
 		claims := localvolume.Recorded(machine)
 		if claims == "" || localvolume.IsRetired(machine) {
+			continue
+		}
+		if localvolume.SurviveRestore(machine) {
+			note := fmt.Sprintf("the host of Machine %s keeps the local volumes of the claims %s. Their files are not rolled back", machine.Name, claims)
+			fmt.Fprintf(out, "Note: %s: %s\n", client.ObjectKeyFromObject(s.Cluster), output.OneLine(note))
 			continue
 		}
 		warning := fmt.Sprintf("the restore deletes Machine %s with the local volumes of the claims %s", machine.Name, claims)
