@@ -12,8 +12,13 @@ import (
 	"github.com/capk3s/capk3s/test/quickstart"
 )
 
-// testHostRecovery takes a server and a worker through everything that can separate a host's object from its claim.
 func (s *dockerSuite) testHostRecovery(t *testing.T) {
+	t.Run("volumes", s.testRestoreKeepsVolumes)
+	t.Run("claims", s.testClaimRecovery)
+}
+
+// testClaimRecovery takes a server and a worker through everything that can separate a host's object from its claim.
+func (s *dockerSuite) testClaimRecovery(t *testing.T) {
 	other := s.release.NewUser(t)
 	s.install(t, other, 4, "ssh-recovery")
 	installInfrastructure(t, other)
