@@ -1,4 +1,4 @@
-// Package etcdsnapshot verifies and reads the etcd snapshots of K3s, without a running server.
+// Package etcdsnapshot downloads the etcd snapshots of K3s, and verifies and reads them without a running server.
 package etcdsnapshot
 
 import (

@@ -7,7 +7,8 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"strings"
+	"slices"
+	"time"
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -15,7 +16,8 @@ import (
 	"github.com/capk3s/capk3s/internal/snapshot"
 	"github.com/capk3s/capk3s/internal/spec/encryption"
 	"github.com/capk3s/capk3s/pkg/k3s"
-	"github.com/capk3s/capk3s/plugin/internal/output"
+	"github.com/capk3s/capk3s/plugin/internal/command/backup"
+	"github.com/capk3s/capk3s/plugin/internal/etcdsnapshot"
 	"github.com/capk3s/capk3s/plugin/internal/up/access"
 	"github.com/capk3s/capk3s/plugin/internal/up/clusterspec"
 	"github.com/capk3s/capk3s/plugin/internal/up/encrypt"
@@ -35,9 +37,7 @@ func (r *run) backUpAtOnce(ctx context.Context) error {
 	}
 	r.installer().WarnOfProviders(ctx, r.written)
 	warnOfUnreadyMachine(r.live, r.progress)
-	r.keyStore().WarnOfKeyReplacement(ctx, r.written)
-	r.outcome = r.snapshotCopier().addSnapshot(ctx, r.written, r.live)
-	return ctx.Err()
+	return r.completeBackup(ctx, false)
 }
 
 // finish writes the backup of the complete cluster, which ends an unfinished creation or recovery.
@@ -45,13 +45,48 @@ func (r *run) finish(ctx context.Context) error {
 	if err := r.await(ctx, "Writing a backup", func() error { return r.writeBackup(ctx) }); err != nil {
 		return err
 	}
-	r.keyStore().WarnOfKeyReplacement(ctx, r.written)
-	done := r.snapshotCopier().addSnapshot(ctx, r.written, r.live)
-	done.ready = true
-	r.outcome = done
-	return nil
+	return r.completeBackup(ctx, true)
 }
 
+// completeBackup adds the data to the keys, and sets the outcome. Missing data fails the command only at its end, because the following
+// phases revoke SSH keys that may have leaked.
+func (r *run) completeBackup(ctx context.Context, isReady bool) error {
+	b := r.written
+	r.keyStore().WarnOfKeyReplacement(ctx, b)
+	data := r.saved.AddData(ctx, r.keysOnly, func(ctx context.Context, tokenHash string) (backup.Data, error) {
+		return r.saved.CopySnapshot(ctx, files.SnapshotBeside(b.File), r.snapshotCopier().servers(b, r.live, tokenHash))
+	})
+	r.printBackupWarnings()
+	r.outcome = &result{
+		Namespace: b.Cluster.Namespace, Cluster: b.Cluster.Name, Kubeconfig: r.files.KubeconfigFile(), Backup: b.File, Data: data,
+		SnapshotsInBucket: snapshot.SettingsOf(b.ControlPlane).Bucket != nil, ready: isReady,
+	}
+	// A certificate from a clock that is ahead would not be valid yet.
+	now := slices.MinFunc([]time.Time{time.Now(), r.client.Now()}, time.Time.Compare)
+	return cmp.Or(ctx.Err(), r.renewKubeconfig(ctx, b, now, files.IsPastHalfLife))
+}
+
+// renewKubeconfig gives NAME.kubeconfig a new certificate from a backup's CA, if the present one is due.
+func (r *run) renewKubeconfig(ctx context.Context, b *files.Blueprint, now time.Time, isDue files.RenewalRule) error {
+	if r.dryRun {
+		return nil
+	}
+	renewed, err := r.files.RenewKubeconfig(ctx, b, now, isDue)
+	if renewed {
+		r.progress.Say(r.name, "Renewed the certificate in %s", r.files.KubeconfigFile())
+	}
+	return err
+}
+
+// printBackupWarnings prints each warning of the last backup once.
+func (r *run) printBackupWarnings() {
+	for _, warning := range r.saved.Warnings {
+		r.progress.Warn("%s", warning)
+	}
+	r.saved.Warnings = nil
+}
+
+// writeBackup writes only the keys and the objects.
 func (r *run) writeBackup(ctx context.Context) error {
 	live, err := livecluster.Read(ctx, r.client, r.name)
 	if err != nil {
@@ -67,14 +102,11 @@ func (r *run) writeBackup(ctx context.Context) error {
 	}
 	// The user deletes this Secret to request a new key. The hosts accept the previous one until then.
 	keySecret := r.blueprint.Find("Secret", r.blueprint.KeySecretName())
-	objects, warnings, err := r.vault.BackUp(ctx, live.Scope, file, *keySecret)
-	if err != nil {
+	if r.saved, err = r.vault.SaveKeys(ctx, live.Scope, file, *keySecret); err != nil {
 		return err
 	}
-	for _, warning := range warnings {
-		r.progress.Warn("%s", warning)
-	}
-	written, err := r.files.BlueprintOf(file, objects)
+	r.printBackupWarnings()
+	written, err := r.files.BlueprintOf(file, r.saved.Objects)
 	if err != nil {
 		// Every later command would fail on that file.
 		return errors.Join(err, os.Remove(file))
@@ -83,6 +115,9 @@ func (r *run) writeBackup(ctx context.Context) error {
 		r.progress.Warn("the cluster does not encrypt its Secrets. %s To change that, see %s", clusterspec.SnapshotsHaveKeys, encrypt.Manual)
 	}
 	r.written, r.live = written, live
+	if err := r.files.MarkFinished(file); err != nil {
+		r.progress.Warn("the next backup may need the key for decryption: %v", err)
+	}
 	return nil
 }
 
@@ -96,46 +131,27 @@ func warnOfUnreadyMachine(live *livecluster.State, p *progress.Printer) {
 	}
 }
 
-// snapshotCopier copies a snapshot from a server into the cluster's directory.
+// snapshotCopier downloads snapshots over SSH, which also works behind a jump host, and leaves the newest on the server.
 type snapshotCopier struct {
 	// hosts are those of the command, whose logins are reused.
 	hosts    access.Hosts
-	files    *files.Directory
 	access   *access.Client
 	progress *progress.Printer
 }
 
-// addSnapshot copies a snapshot beside a new backup. A failure is part of the result, because the keys are already saved.
-func (c snapshotCopier) addSnapshot(ctx context.Context, b *files.Blueprint, live *livecluster.State) *result {
-	done := &result{
-		Namespace: b.Cluster.Namespace, Cluster: b.Cluster.Name, Kubeconfig: c.files.KubeconfigFile(), Backup: b.File,
-		SnapshotsInBucket: snapshot.SettingsOf(b.ControlPlane).Bucket != nil,
-	}
-	if k3s.UsesDatastore(b.ServerSpec()) {
-		done.SnapshotProblem = "the cluster has an external datastore, which needs its own backup"
-		return done
-	}
-	if !b.HasVerifiedToken(ctx) {
-		done.SnapshotProblem = "no recovery could use this backup, because its token is being rotated or is not verified. Keep your previous files, and run: " +
-			live.Command("status")
-		return done
-	}
-	var problems []string
+// servers returns the sources of a backup's snapshot, the ready ones first.
+func (c snapshotCopier) servers(b *files.Blueprint, live *livecluster.State, tokenHash string) (servers []backup.Server) {
 	for _, machine := range live.ServersByHealth() {
-		err := c.copySnapshotFrom(ctx, b, machine.Spec.ProviderID)
-		if err == nil {
-			done.Snapshot = files.SnapshotBeside(b.File)
-			return done
+		download := func(ctx context.Context, to io.Writer) error {
+			return c.download(ctx, b, machine.Spec.ProviderID, tokenHash, to)
 		}
-		problems = append(problems, fmt.Sprintf("server %s: %v", machine.Name, err))
+		servers = append(servers, backup.Server{Name: machine.Name, Download: download})
 	}
-	cause := cmp.Or(strings.Join(problems, "; "), "no server has a host")
-	done.SnapshotProblem = output.OneLine(cause) + ". To try again, run: clusterctl k3s up " + b.Cluster.Name
-	return done
+	return servers
 }
 
-// copySnapshotFrom saves a snapshot on the server with a claim, and streams it into an encrypted file beside the backup.
-func (c snapshotCopier) copySnapshotFrom(ctx context.Context, b *files.Blueprint, claim string) error {
+// download saves a snapshot on the server with a claim, and streams it.
+func (c snapshotCopier) download(ctx context.Context, b *files.Blueprint, claim, tokenHash string, to io.Writer) error {
 	machine := b.MachineWith(claim)
 	if machine == nil || files.Named(b.Hosts, machine.Spec.Host) == nil {
 		return errors.New("it has no KThreesSSHHost")
@@ -155,8 +171,8 @@ func (c snapshotCopier) copySnapshotFrom(ctx context.Context, b *files.Blueprint
 	}
 	// The next snapshot removes a link that is left.
 	defer func() { _ = h.Shell().RemoveLink(ctx, saved) }()
-	if saved.TokenHash != k3s.TokenHash(b.ServerToken(ctx)) {
-		return errors.New("it has a different token than the backup, which could not open its snapshot")
+	if saved.TokenHash != tokenHash {
+		return etcdsnapshot.ErrOtherToken
 	}
-	return c.files.WriteEncrypted(ctx, files.SnapshotBeside(b.File), func(to io.Writer) error { return h.Download(ctx, saved.Link, to) })
+	return h.Download(ctx, saved.Link, to)
 }

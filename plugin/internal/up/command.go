@@ -21,6 +21,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/capk3s/capk3s/plugin/internal/cli"
+	"github.com/capk3s/capk3s/plugin/internal/command/backup"
 	"github.com/capk3s/capk3s/plugin/internal/up/clusterspec"
 	"github.com/capk3s/capk3s/plugin/internal/up/files"
 	"github.com/capk3s/capk3s/plugin/internal/up/monitor"
@@ -36,6 +37,7 @@ type options struct {
 	endpoint, version, manifest, snapshot   string
 	knownHosts                              string
 	eraseHosts, cancelRecovery, dryRun, yes bool
+	keysOnly                                bool
 	timeout                                 time.Duration
 
 	// release is the version of the plugin, which is also that of the providers to install.
@@ -60,8 +62,10 @@ records in NAME.authorizations until it is revoked.
 The command writes NAME.kubeconfig, encrypted backups named NAME-TIME.age, and encrypted etcd snapshots named
 NAME-TIME.snapshot.age into the current directory. It overwrites none of them. If it is interrupted, run it again in that
 directory. On a finished cluster, it adds new hosts, repairs the providers, and never undoes a scale-down. If that cluster
-stores its Secrets in clear text, it offers to encrypt them. Without hosts, it writes a backup and a snapshot, and changes no
-object.
+stores its Secrets in clear text, it offers to encrypt them.
+
+Without hosts, it writes a backup and a snapshot. With --recipient or --recipients-file, that needs no key for decryption. If
+no snapshot is saved, the command keeps the backup, and exits with 2. Each backup also renews NAME.kubeconfig when that is due.
 
 With --snapshot, it recovers a cluster whose servers are lost. Until the restored cluster works, --cancel-recovery returns to
 the previous servers.`,
@@ -73,6 +77,9 @@ the previous servers.`,
 
   # Back up that cluster
   clusterctl k3s up lab
+
+  # Back it up from cron, with a public key from age-keygen
+  clusterctl k3s up lab --recipients-file key.pub
 
   # Recover it on the same hosts
   clusterctl k3s up lab --snapshot lab-20270103-044316.snapshot.age`,
@@ -112,7 +119,9 @@ the previous servers.`,
 	flags.BoolVarP(&r.yes, "yes", "y", false, yesUsage)
 	flags.StringVar(&r.knownHosts, "known-hosts", "", "The file with the hosts' keys. Defaults to the files that ssh reads.")
 	flags.DurationVar(&r.timeout, "timeout", time.Hour, "How long to wait for the cluster. Zero means no limit.")
+	backup.AddKeysOnlyFlag(cmd, &r.keysOnly)
 	r.addFlags(cmd)
+	r.vault.AddRecipientFlags(cmd)
 	r.addCompletions(cmd)
 	cli.CompleteFlag(cmd, "snapshot", completeFiles("age"))
 	cli.CompleteFlag(cmd, "filename", completeFiles("yaml", "yml", "json"))

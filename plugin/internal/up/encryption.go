@@ -69,7 +69,7 @@ func (r *run) offerEncryption(ctx context.Context) error {
 // checkEncryption returns the procedure if it can begin. The last backup must have a snapshot.
 func (r *run) checkEncryption(ctx context.Context) (*encrypt.Procedure, error) {
 	if saved, _ := r.outcome.(*result); saved.Snapshot == "" {
-		return nil, fmt.Errorf("no snapshot was saved: %s", saved.SnapshotProblem)
+		return nil, fmt.Errorf("no snapshot was saved: %s", cmp.Or(saved.SnapshotProblem, "--keys-only is set"))
 	}
 	procedure, err := r.encryptionOf(r.live)
 	if err != nil {

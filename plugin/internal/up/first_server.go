@@ -138,6 +138,9 @@ func (r *run) connectWithKubeconfig(ctx context.Context) (err error) {
 			return fmt.Errorf("writing the kubeconfig: %w", err)
 		}
 	}
+	if err := r.renewKubeconfig(ctx, b, time.Now(), files.IsInvalid); err != nil {
+		return err
+	}
 	r.client, err = r.connectToCluster(b.Cluster.Namespace)
 	return err
 }

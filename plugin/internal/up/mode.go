@@ -58,6 +58,9 @@ func (r *run) load(ctx context.Context) (err error) {
 	if r.eraseHosts && r.snapshot == "" {
 		return errors.New("--erase-hosts applies only to a recovery with --snapshot")
 	}
+	if r.vault.IsWriteOnly() {
+		return r.loadFromCluster(ctx)
+	}
 	if r.source, err = findSnapshot(r.snapshot); err != nil {
 		return err
 	}

@@ -28,16 +28,18 @@ func (r *run) startLog(cmd *cobra.Command, out io.Writer) {
 	r.progress.Record(fmt.Sprintf("%s%s clusterctl k3s up %s (plugin %s)\n", progress.LogHeader, started, output.ShellWords(words...), r.release))
 }
 
-// printOutcome prints the result, and copies it to the log.
+// printOutcome prints the result, and copies it to the log. It then returns an error if the backup lacks the data.
 func (r *run) printOutcome(c cli.Env) error {
+	var missingData error
 	if done, isResult := r.outcome.(*result); isResult {
 		done.SnapshotProblem = r.progress.Secrets.Text(done.SnapshotProblem) // It quotes a server.
+		missingData = done.Err(done.Backup, "Correct the cause, and run: clusterctl k3s up "+r.name)
 	}
 	var printed strings.Builder
 	c.Out = io.MultiWriter(c.Out, &printed)
 	err := c.Print(r.outcome)
 	r.progress.Record(printed.String())
-	return err
+	return errors.Join(err, missingData)
 }
 
 // endLog writes the command's error, which may be nil. A command that fails before it has opened the log only appends to an existing file.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 
+	"github.com/capk3s/capk3s/plugin/internal/command/backup"
 	"github.com/capk3s/capk3s/plugin/internal/output"
 	"github.com/capk3s/capk3s/plugin/internal/up/access"
 )
@@ -16,9 +17,7 @@ type result struct {
 	Kubeconfig string `json:"kubeconfig"`
 	Backup     string `json:"backup"`
 
-	// Snapshot is the file with the cluster's data. If it is empty, SnapshotProblem says why.
-	Snapshot        string `json:"snapshot,omitempty"`
-	SnapshotProblem string `json:"snapshotProblem,omitempty"`
+	backup.Data
 
 	// SnapshotsInBucket is false if the scheduled etcd snapshots stay on the servers.
 	SnapshotsInBucket bool `json:"snapshotsInBucket"`
@@ -40,8 +39,10 @@ func (r *result) Text(to io.Writer) error {
 		fmt.Fprintf(w, "Keep these files and their passphrase or key outside the cluster. Together, they are enough to recover it:\n"+
 			"  %s           the token and the CAs\n  %s  the cluster's data, without its volumes\n", r.Backup, r.Snapshot)
 	} else {
-		fmt.Fprintf(w, "Keep %s and its passphrase or key outside the cluster. It has the token and the CAs.\n"+
-			"The cluster's data is NOT backed up, because no snapshot was copied: %s\n", r.Backup, r.SnapshotProblem)
+		fmt.Fprintf(w, "Keep %s and its passphrase or key outside the cluster. It has the token and the CAs.\n", r.Backup)
+	}
+	if r.Note != "" {
+		fmt.Fprintln(w, r.Note)
 	}
 	if !r.ready {
 		return w.Flush()

@@ -37,6 +37,9 @@ type session struct {
 	access       *access.Client
 	reservations *access.Reservations
 
+	// saved is the last backup of the running cluster that the command has written, or nil.
+	saved *backup.Saved
+
 	hosts access.Hosts
 	// firstBackup has been read before the mode was selected, and is nil once [session.readBackup] has returned it.
 	firstBackup *files.Blueprint

@@ -91,5 +91,5 @@ func (r *run) snapshotReader() snapshotReader {
 }
 
 func (r *run) snapshotCopier() snapshotCopier {
-	return snapshotCopier{hosts: r.hosts, files: r.files, access: r.access, progress: r.progress}
+	return snapshotCopier{hosts: r.hosts, access: r.access, progress: r.progress}
 }

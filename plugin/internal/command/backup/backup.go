@@ -1,4 +1,5 @@
-// Package backup implements "backup", which writes and restores an encrypted file with a cluster's objects and Secrets.
+// Package backup implements "backup", which writes and restores an encrypted file with a cluster's objects and Secrets, and saves a
+// snapshot of its data. "up" writes its backups with the same code, through a [Vault].
 package backup
 
 import (
@@ -8,7 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
+	"path"
 	"slices"
 	"strings"
 
@@ -18,8 +19,6 @@ import (
 	"github.com/capk3s/capk3s/plugin/internal/cli"
 
 	"github.com/capk3s/capk3s/internal/input"
-	"github.com/capk3s/capk3s/pkg/certs"
-	"github.com/capk3s/capk3s/pkg/token"
 	"github.com/capk3s/capk3s/plugin/internal/backupfile"
 	"github.com/capk3s/capk3s/plugin/internal/output"
 	"github.com/capk3s/capk3s/plugin/internal/target"
@@ -46,50 +45,52 @@ type backup struct {
 	// Existing lists the objects that the restore did not create because they already existed.
 	Existing []string `json:"existing,omitempty"`
 
-	// Note says which data of a hosted cluster is not in the backup. It is empty for other clusters.
-	Note string `json:"note,omitempty"`
+	// After a restore, Data has only the note for a hosted cluster.
+	Data
 
 	// Warnings reports problems with a new backup, such as a missing Secret, or a token or CA that the operator has not verified.
 	Warnings []string `json:"warnings,omitempty"`
-
-	// written has the objects of a new backup, with their Secrets.
-	written []unstructured.Unstructured
 }
 
 // Command returns the command "backup".
 func Command(c *cli.Env) *cobra.Command {
 	var file, from string
-	var yes bool
+	var yes, keysOnly bool
 	key := &backupKey{}
 	var cmd *cobra.Command
-	cmd = c.ControlPlaneCommand("backup", "Back up a cluster's Secrets and objects, or restore them",
+	cmd = c.ControlPlaneCommand("backup", "Back up a cluster's keys and data, or restore its objects",
 		`Write one encrypted file with everything that a different management cluster needs to manage the cluster: its token, its
-certificate authorities, its Cluster API objects and the Secrets that they reference. The cluster is not paused or changed.
-The file does not contain the cluster's data, which is in the etcd snapshots. The command fails if the token or a certificate
-authority is known to be wrong.
+certificate authorities, its Cluster API objects and the Secrets that they reference. The cluster is not paused. The command
+fails if the token or a certificate authority is known to be wrong.
+
+The command then saves an etcd snapshot with the cluster's data: in the cluster's bucket if it has one, and otherwise in the
+encrypted file FILE.snapshot. This computer must reach the control plane endpoint. If no snapshot is saved, the command keeps
+the first file, and exits with 2. An external datastore and the content of volumes need their own backups.
 
 A hosted cluster can be backed up once it is initialized. The file does not contain its volume or its external database. A
 restored control plane without that data reports DataLost, and never starts an empty cluster.
 
 With --restore FILE and no NAME, create the objects of a backup in their original namespace, after a confirmation prompt.
 Existing objects are not overwritten. Make sure that no other management cluster still manages the cluster: deleting the
-Cluster in either management cluster deletes the real machines.
+Cluster in either management cluster deletes the real machines. To restore the data too, see
+https://github.com/capk3s/capk3s/blob/main/docs/backup.md#restore-the-data
 
 The file format is age (https://age-encryption.org), binary or ASCII-armored. --restore accepts up to 256 MiB and 50,000
 objects. To restore a larger backup, run:
 
   age --decrypt FILE | kubectl create --filename=-`,
 		func(ctx context.Context, s *target.Scope) error {
-			result, err := backUp(ctx, s, cmp.Or(file, s.Cluster.Name+".age"), key)
+			result, err := backUp(ctx, s, cmp.Or(file, s.Cluster.Name+".age"), key, keysOnly)
 			if err != nil {
 				return err
 			}
 			for _, warning := range result.Warnings {
 				fmt.Fprintln(cmd.ErrOrStderr(), "Warning:", warning)
 			}
-			return c.Print(result)
+			const retry = "Correct the cause, and run the command with a different --file. To back up only the keys, add --keys-only"
+			return errors.Join(c.Print(result), result.Err(result.File, retry))
 		})
-	cmd.Example = `  # Write my-cluster.age, and prompt for a passphrase
+	cmd.Example = `  # Write my-cluster.age and a snapshot, and prompt for a passphrase
   clusterctl k3s backup my-cluster
 
   # Back up without a prompt, to a public key from age-keygen and a file with today's date
@@ -100,6 +101,7 @@ objects. To restore a larger backup, run:
 	cmd.Flags().StringVar(&file, "file", "", "The backup file to write, which must not exist. Defaults to CLUSTER.age.")
 	cmd.Flags().StringVar(&from, "restore", "", "Restore this backup file. Use - for standard input.")
 	cmd.Flags().BoolVarP(&yes, "yes", "y", false, "With --restore: skip the confirmation prompt.")
+	AddKeysOnlyFlag(cmd, &keysOnly)
 	key.addFlags(cmd.Flags())
 	c.AddDryRunFlag(cmd, "With --restore: compare the backup with the management cluster, without creating any object.")
 	cmd.PreRunE = func(*cobra.Command, []string) error {
@@ -127,70 +129,16 @@ objects. To restore a larger backup, run:
 	})
 }
 
-// backUp writes the backup of a cluster into a new file.
-func backUp(ctx context.Context, s *target.Scope, file string, key *backupKey, fallbacks ...unstructured.Unstructured) (*backup, error) {
-	if file == "-" {
-		return nil, errors.New("nothing was backed up: a backup cannot be written to standard output. Set --file to a file name")
-	}
-	if !s.Cluster.DeletionTimestamp.IsZero() {
-		return nil, fmt.Errorf("nothing was backed up: Cluster %s is being deleted", s.Cluster.Name)
-	}
-	objects, err := consistentObjects(ctx, s)
+// backUp writes the keys of a cluster into a new file, and then saves its data.
+func backUp(ctx context.Context, s *target.Scope, file string, key *backupKey, keysOnly bool) (*backup, error) {
+	saved, err := saveKeys(ctx, s, file, key)
 	if err != nil {
 		return nil, err
 	}
-	if err := checkHostedBackup(objects); err != nil {
-		return nil, err
-	}
-	for _, secret := range append(keySecrets(s.Cluster.Name), s.ControlPlane.ExtraSecrets(s.Cluster.Name)...) {
-		// Require every Secret except the one for the root CA that signs the other CAs. A cluster with user-supplied CAs does not
-		// have that Secret.
-		isThisSecret := func(o unstructured.Unstructured) bool { return nameOf(&o) == "Secret/"+secret }
-		if secret != certs.Root.SecretName(s.Cluster.Name) && !slices.ContainsFunc(objects, isThisSecret) {
-			return nil, fmt.Errorf("nothing was backed up: Secret %s is missing, and the cluster cannot be restored without it. The operator restores the Secret "+
-				"unless the control plane is paused. For details, run: %s", secret, s.Command("status"))
-		}
-	}
-	warnings, err := verifyKeys(ctx, s)
-	if err != nil {
-		return nil, fmt.Errorf("nothing was backed up: %w", err)
-	}
-	if err := checkBackupComplete(ctx, s, objects); err != nil {
-		return nil, err
-	}
-	for _, fallback := range fallbacks {
-		if !slices.ContainsFunc(objects, func(o unstructured.Unstructured) bool { return nameOf(&o) == nameOf(&fallback) }) {
-			objects = slices.Insert(objects, 0, fallback)
-		}
-	}
-	encrypted, err := key.encrypt(ctx, objects)
-	if err != nil {
-		return nil, err
-	}
-	switch err := output.CreateFile(file, encrypted); {
-	case errors.Is(err, fs.ErrExist):
-		return nil, fmt.Errorf("%s already exists and was not overwritten: choose a different file with --file", file)
-	case err != nil:
-		return nil, fmt.Errorf("creating the backup: %w", err)
-	}
-	result := newBackup(file, objects)
-	result.written = objects
-	result.Note = missingDataNote(s.Fields())
-	result.Warnings = slices.Concat(warnings, rotationWarnings(s, objects), updateWarnings(s), key.unusedForBackup())
-	if slices.ContainsFunc(objects, func(o unstructured.Unstructured) bool { return o.GetKind() == "RemoteMachine" }) {
-		result.Warnings = append(result.Warnings, "The backup has neither the pools of existing hosts nor their reservations. Before you restore it, read "+
-			"https://github.com/capk3s/capk3s/blob/main/docs/k0smotron.md#limits")
-	}
-	if len(encrypted) > input.MaxBackup || len(objects) > input.MaxObjects {
-		result.Warnings = append(result.Warnings, "The backup exceeds the size limit of --restore. Restore it with: age --decrypt FILE | kubectl create --filename=-")
-	}
+	result := newBackup(file, saved.Objects)
+	result.Data = saved.AddData(ctx, keysOnly, saved.saveThroughEndpoint)
+	result.Warnings = slices.Concat(saved.Warnings, key.unusedForBackup())
 	return result, nil
-}
-
-// keySecrets returns the names of the Secrets with the token and the keys that all servers of a cluster share.
-func keySecrets(cluster string) []string {
-	names := append([]string{token.SecretName(cluster)}, certs.SecretNames(cluster)...)
-	return slices.DeleteFunc(names, func(name string) bool { return name == certs.KubeconfigSecretName(cluster) })
 }
 
 func newBackup(file string, objects []unstructured.Unstructured) *backup {
@@ -222,10 +170,18 @@ func (b *backup) Text(to io.Writer) error {
 		fmt.Fprintf(w, "Would restore Cluster %s/%s from %s: %d objects would be created.\n", b.Namespace, b.Cluster, b.File, b.missing())
 	case b.Restored:
 		fmt.Fprintf(w, "Restored Cluster %s/%s from %s: %d objects were created.\n", b.Namespace, b.Cluster, b.File, b.missing())
+	case b.SnapshotProblem != "":
+		fmt.Fprintf(w, "Wrote only the keys of Cluster %s/%s to %s: %d objects.\n", b.Namespace, b.Cluster, b.File, len(b.Objects))
 	default:
 		fmt.Fprintf(w, "Backed up Cluster %s/%s to %s: %d objects.\n", b.Namespace, b.Cluster, b.File, len(b.Objects))
 	}
-	if b.Note != "" {
+	switch {
+	case b.Snapshot != "":
+		fmt.Fprintf(w, "Saved the cluster's data, without its volumes, to %s.\n", b.Snapshot)
+	case b.SnapshotURL != "":
+		folder, name := path.Split(output.OneLine(b.SnapshotURL))
+		fmt.Fprintf(w, "Saved the cluster's data, without its volumes, as snapshot %s in %s.\n", name, folder)
+	case b.Note != "":
 		fmt.Fprintln(w, b.Note)
 	}
 	if b.Paused {

@@ -39,9 +39,13 @@ type backupKey struct {
 	typed []byte
 }
 
-func (k *backupKey) addFlags(flags *pflag.FlagSet) {
+func (k *backupKey) addRecipientFlags(flags *pflag.FlagSet) {
 	flags.StringArrayVar(&k.recipients, "recipient", nil, "Encrypt to this age public key. Can be repeated.")
 	flags.StringArrayVar(&k.recipientFiles, "recipients-file", nil, "Encrypt to the age public keys in this file. Can be repeated.")
+}
+
+func (k *backupKey) addFlags(flags *pflag.FlagSet) {
+	k.addRecipientFlags(flags)
 	flags.StringVar(&k.identity, "identity", "", "With --restore: the file with the age private key.")
 	flags.StringVar(&k.passphraseFile, "passphrase-file", "", "Read the passphrase from this file instead of prompting for it.")
 }

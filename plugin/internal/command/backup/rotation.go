@@ -29,10 +29,10 @@ const (
 // collectAttempts limits how often a backup reads the objects while a token rotation or an in-place update is advancing.
 const collectAttempts = 5
 
-// consistentObjects returns the cluster's objects, with Secrets and a token rotation record that belong together. The kinds are
+// ObjectsOf returns the cluster's objects, with Secrets and a token rotation record that belong together. The kinds are
 // listed one after another, so a rotation can advance in between. The record could then require tokens that the backup lacks.
 // Likewise, the record of an in-place update must belong to the Machines and KThreesConfigs.
-func consistentObjects(ctx context.Context, s *target.Scope) ([]unstructured.Unstructured, error) {
+func ObjectsOf(ctx context.Context, s *target.Scope) ([]unstructured.Unstructured, error) {
 	record := func() [2]string {
 		annotations := s.Fields().Meta.Annotations
 		return [2]string{annotations[controlplanev1.TokenRotationAnnotation], annotations[controlplanev1.InPlaceUpdateAnnotation]}
@@ -54,13 +54,18 @@ func consistentObjects(ctx context.Context, s *target.Scope) ([]unstructured.Uns
 		"Run the command again", s.Cluster.Name, collectAttempts)
 }
 
+// hasBothTokens reports whether the objects have the previous and the new token of a rotation.
+func hasBothTokens(s *target.Scope, objects []unstructured.Unstructured) bool {
+	return slices.ContainsFunc(objects, func(o unstructured.Unstructured) bool {
+		_, found, _ := unstructured.NestedString(o.Object, "data", nextTokenKey)
+		return found && nameOf(&o) == "Secret/"+token.SecretName(s.Cluster.Name)
+	})
+}
+
 // rotationWarnings returns a warning if a token rotation will soon make a new backup outdated.
 func rotationWarnings(s *target.Scope, objects []unstructured.Unstructured) []string {
 	switch {
-	case slices.ContainsFunc(objects, func(o unstructured.Unstructured) bool {
-		_, found, _ := unstructured.NestedString(o.Object, "data", nextTokenKey)
-		return found && nameOf(&o) == "Secret/"+token.SecretName(s.Cluster.Name)
-	}):
+	case hasBothTokens(s, objects):
 		return []string{"A token rotation is in progress. The backup contains both the previous and the new tokens. Create a new backup when the rotation has ended."}
 	case target.IsCancelable(s.RotationPhase()):
 		return []string{"A token rotation is about to replace the tokens in this backup. Create a new backup when the rotation has ended."}

@@ -16,9 +16,11 @@ import (
 	"github.com/capk3s/capk3s/plugin/internal/target"
 )
 
-// Vault reads and writes backups with the same passphrase or private key, for a command that must be able to read its own files.
+// Vault reads and writes backups with the same passphrase or private key, for a command that reads its own files. With only public
+// keys, it can only write.
 type Vault struct {
-	key backupKey
+	key      backupKey
+	isLoaded bool
 }
 
 // AddFlags adds the flags that select the passphrase or the key.
@@ -28,10 +30,32 @@ func (v *Vault) AddFlags(cmd *cobra.Command) {
 	cmd.MarkFlagsMutuallyExclusive("identity", "passphrase-file")
 }
 
-// Load reads the files that the flags name.
+// AddRecipientFlags adds the flags for public keys. Call it after [Vault.AddFlags].
+func (v *Vault) AddRecipientFlags(cmd *cobra.Command) {
+	v.key.addRecipientFlags(cmd.Flags())
+	cmd.MarkFlagsMutuallyExclusive("recipient", "passphrase-file")
+	cmd.MarkFlagsMutuallyExclusive("recipients-file", "passphrase-file")
+}
+
+// HasFlags reports whether the command line names a key or a passphrase file.
+func (v *Vault) HasFlags() bool {
+	return v.key.hasRecipients() || v.key.identity != "" || v.key.passphraseFile != ""
+}
+
+// IsWriteOnly reports whether the command line has only public keys.
+func (v *Vault) IsWriteOnly() bool { return v.key.hasRecipients() && v.key.identity == "" }
+
+// Load reads the files that the flags name. A further call does nothing, because the standard input can be read only once.
 func (v *Vault) Load(stdin io.Reader) error {
+	if v.isLoaded {
+		return nil
+	}
+	v.isLoaded = true
 	v.key.keyFlags = "an age private key with --identity"
-	if err := v.key.load(stdin, v.key.identity != ""); err != nil {
+	if err := v.key.load(stdin, v.key.identity != ""); err != nil || v.key.identity == "" {
+		return err
+	}
+	if err := v.key.loadRecipients(stdin); err != nil {
 		return err
 	}
 	for _, identity := range v.key.private {
@@ -44,11 +68,28 @@ func (v *Vault) Load(stdin io.Reader) error {
 			return errors.New("--identity must be a private key file written by age-keygen")
 		}
 	}
+	// A creation would otherwise fail only after its checks.
+	if _, err := age.Encrypt(io.Discard, v.key.public...); err != nil {
+		return fmt.Errorf("the keys cannot be combined: %w", err)
+	}
 	return nil
+}
+
+// HasPassphrase reports whether a file is a backup that a passphrase decrypts.
+func HasPassphrase(file string) bool {
+	source, err := backupfile.Open(file, strings.NewReader(""))
+	if err != nil {
+		return false
+	}
+	defer source.Close()
+	return source.HasPassphrase()
 }
 
 // Read returns the objects of a backup. namespace is empty if the user has not named one.
 func (v *Vault) Read(ctx context.Context, file, namespace string, notes io.Writer) (objects []unstructured.Unstructured, _ error) {
+	if v.IsWriteOnly() {
+		return nil, fmt.Errorf("%s cannot be read with only a public key: add --identity", file)
+	}
 	source, err := backupfile.Open(file, strings.NewReader(""))
 	if err != nil {
 		return nil, fmt.Errorf("reading the backup: %w", err)
@@ -79,23 +120,15 @@ func (v *Vault) Write(ctx context.Context, file string, objects []unstructured.U
 	return nil
 }
 
-// BackUp creates a backup of a cluster, as the command "backup" does, and returns its objects. It adds each of the Secrets in fallbacks
-// that the cluster lacks.
-func (v *Vault) BackUp(
-	ctx context.Context, s *target.Scope, file string, fallbacks ...unstructured.Unstructured,
-) (objects []unstructured.Unstructured, warnings []string, _ error) {
-	key := v.key
-	key.identity = "" // It would cause a warning that it is unused.
-	result, err := backUp(ctx, s, file, &key, fallbacks...)
-	if err != nil {
-		return nil, nil, err
-	}
-	return result.written, result.Warnings, nil
+// SaveKeys writes the keys and objects of a cluster, as the command "backup" does. It adds each of the Secrets in fallbacks that the
+// cluster lacks.
+func (v *Vault) SaveKeys(ctx context.Context, s *target.Scope, file string, fallbacks ...unstructured.Unstructured) (*Saved, error) {
+	return saveKeys(ctx, s, file, &v.key, fallbacks...)
 }
 
-// Encrypt returns a writer that encrypts a snapshot into a file. Closing it writes the last part.
-func (v *Vault) Encrypt(ctx context.Context, file io.Writer) (io.WriteCloser, error) {
-	return v.key.encrypter(ctx, file)
+// WriteSnapshot encrypts a snapshot into a new file. It leaves no file unless the snapshot is complete.
+func (v *Vault) WriteSnapshot(ctx context.Context, file string, download func(context.Context, io.Writer) error) error {
+	return v.key.writeSnapshot(ctx, file, download)
 }
 
 // Decrypt writes the content of an encrypted snapshot.

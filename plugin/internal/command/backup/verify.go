@@ -15,14 +15,15 @@ import (
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/token"
+	"github.com/capk3s/capk3s/plugin/internal/output"
 	"github.com/capk3s/capk3s/plugin/internal/target"
 )
 
 // verifyKeys returns an error if the token or a CA is known to be wrong, because such a backup could not restore the cluster. Unverified
-// keys cause only a warning, so that an unreachable cluster can still be backed up.
+// keys cause only a warning, so that the keys of an unreachable cluster can still be saved.
 func verifyKeys(ctx context.Context, s *target.Scope) (warnings []string, err error) {
 	for _, name := range []string{controlplanev1.TokenAvailableCondition, controlplanev1.CertificatesAvailableCondition} {
-		reason, message := conditions.GetReason(s.Fields().Object, name), conditions.GetMessage(s.Fields().Object, name)
+		reason, message := conditions.GetReason(s.Fields().Object, name), output.OneLine(conditions.GetMessage(s.Fields().Object, name))
 		switch reason {
 		case controlplanev1.TokenDriftedReason, controlplanev1.CertificatesMismatchReason:
 			return nil, fmt.Errorf("the control plane's %s condition reports %s: %s", name, reason, message)

@@ -18,8 +18,6 @@ import (
 
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/plugin/internal/command/backup"
-	"github.com/capk3s/capk3s/plugin/internal/etcdsnapshot"
-	"github.com/capk3s/capk3s/plugin/internal/output"
 	"github.com/capk3s/capk3s/plugin/internal/up/redact"
 )
 
@@ -45,6 +43,9 @@ func SnapshotBeside(backup string) string {
 func BackupBeside(snapshot string) string {
 	if base, isCopy := strings.CutSuffix(snapshot, SnapshotSuffix); isCopy && Exists(base+BackupSuffix) {
 		return base + BackupSuffix
+	}
+	if file, isStreamed := strings.CutSuffix(snapshot, backup.SnapshotSuffix); isStreamed && Exists(file) {
+		return file
 	}
 	return ""
 }
@@ -214,29 +215,6 @@ func (d *Directory) TemporaryFile(write func(io.Writer) error) (_ string, err er
 		err = fmt.Errorf("%w. Set TMPDIR to a directory with room for the snapshot", err)
 	}
 	return file.Name(), err
-}
-
-// WriteEncrypted creates a file only if it decrypts to a complete snapshot. No part of the snapshot reaches the disk in clear text.
-func (d *Directory) WriteEncrypted(ctx context.Context, name string, download func(io.Writer) error) error {
-	return output.CreateFileWith(name, func(file *os.File) error {
-		encrypted, err := d.Vault.Encrypt(ctx, file)
-		if err != nil {
-			return err
-		}
-		if err := download(encrypted); err != nil {
-			return err
-		}
-		if err := errors.Join(encrypted.Close(), file.Sync()); err != nil {
-			return err
-		}
-		decrypted, to := io.Pipe()
-		defer decrypted.Close()
-		go func() { to.CloseWithError(d.Vault.Decrypt(ctx, file.Name(), to, io.Discard)) }()
-		if _, err := etcdsnapshot.Verify(decrypted); err != nil {
-			return fmt.Errorf("the copy of the snapshot is incomplete: %w", err)
-		}
-		return nil
-	})
 }
 
 // Checksum returns the SHA-256 of a file in hexadecimal.

@@ -194,6 +194,10 @@ func (b *Blueprint) newDataSecret(ctx context.Context, config *bootstrapv1.KThre
 
 // Kubeconfig returns a kubeconfig with a new certificate, because the one in a backup may have expired.
 func (b *Blueprint) Kubeconfig(ctx context.Context) ([]byte, error) {
+	return b.kubeconfigAt(ctx, time.Now())
+}
+
+func (b *Blueprint) kubeconfigAt(ctx context.Context, now time.Time) ([]byte, error) {
 	store := b.Store()
 	authorities, err := certs.Lookup(ctx, store, client.ObjectKeyFromObject(b.Cluster))
 	if err != nil {
@@ -203,7 +207,9 @@ func (b *Blueprint) Kubeconfig(ctx context.Context) ([]byte, error) {
 	if err := store.Delete(ctx, secret); client.IgnoreNotFound(err) != nil {
 		return nil, err
 	}
-	if err := certs.ReconcileKubeconfig(ctx, certs.KubeconfigInput{Keeper: b.Keeper(store), Certificates: authorities}); err != nil {
+	keeper := b.Keeper(store)
+	keeper.Now = now
+	if err := certs.ReconcileKubeconfig(ctx, certs.KubeconfigInput{Keeper: keeper, Certificates: authorities}); err != nil {
 		return nil, err
 	}
 	err = store.Get(ctx, client.ObjectKeyFromObject(secret), secret)
