@@ -97,8 +97,8 @@ func k3sGroup(c *cli.Env, rolloutGroup *cobra.Command) *cobra.Command {
 	addSection(cmd, "Inspection", status.Command(c), diff.Command(c), validate.Command(c),
 		cli.Group("takeover", "Plan the migration from cluster-api-k3s to this operator", takeover.PlanCommand(c)))
 	addSection(cmd, "Maintenance", upgrade.Command(c), rolloutGroup,
-		cli.Group("certificates", "Rotate the certificate authorities", certificates.RotateCommand(c, rollout.Await)),
-		cli.Group("token", "Verify or rotate the join tokens", tokens.VerifyCommand(c), tokens.RotateCommand(c)))
+		cli.Group("certificates", "Rotate the certificate authorities", certificates.RotateCommand(c, rollout.Await, up.BackupAfterRotation(c, pluginVersion()))),
+		cli.Group("token", "Verify or rotate the join tokens", tokens.VerifyCommand(c), tokens.RotateCommand(c, up.BackupAfterRotation(c, pluginVersion()))))
 	addSection(cmd, "Backup and Recovery", backup.Command(c), snapshots.Command(c), restore.Command(c))
 	addSection(cmd, "Existing Host", up.Command(c, pluginVersion()), up.DownCommand(c),
 		cli.Group("hosts", "Describe existing hosts", hosts.GenerateCommand(c)))

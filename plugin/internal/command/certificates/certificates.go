@@ -23,7 +23,7 @@ import (
 type AwaitRollout func(context.Context, *cli.Env, *cli.Follower, *target.Management, ...target.Reference) error
 
 // RotateCommand returns the command "rotate".
-func RotateCommand(c *cli.Env, awaitRollout AwaitRollout) *cobra.Command {
+func RotateCommand(c *cli.Env, awaitRollout AwaitRollout, backup cli.BackupAfterRotation) *cobra.Command {
 	var yes bool
 	var wait cli.WaitFlags
 	var cmd *cobra.Command
@@ -42,23 +42,18 @@ refuses if an in-place rollout has stopped, if a new server would get no host, a
 On a terminal, the command prompts for confirmation. It does not prompt if its input or output is redirected.
 
 With --wait, the command then follows the rollout as "rollout status" does, and has the same exit codes. It prints the
-progress to standard error, and retries failed requests until --timeout.`,
+progress to standard error, and retries failed requests until --timeout.
+
+Older backups lack the new CAs. In the directory of a cluster from "up", the command waits unless you pass --wait=false, and
+then writes a new backup. For that, it prompts for the passphrase on a terminal, or takes the same flags for the key as "up".
+In all other cases, create the backup yourself.`,
 		func(ctx context.Context, s *target.Scope) error {
 			if !yes && !c.DryRun() && cli.IsInteractive(cmd) {
 				if err := confirmRotation(ctx, cmd, s, c.Now()); err != nil {
 					return err
 				}
 			}
-			waits := wait.Enabled && !c.DryRun()
-			result, err := requestRotation(ctx, s, c.Now(), !waits && !c.DryRun())
-			if err != nil {
-				return err
-			}
-			result.DryRun = c.DryRun()
-			if err := c.Print(result); err != nil || !waits {
-				return err
-			}
-			return awaitRollout(ctx, c, wait.Follower(cmd, s.Client), s.Client, s.Reference())
+			return rotate(ctx, c, cmd, s, &wait, awaitRollout, backup)
 		})
 	cmd.Example = `  # Check that the certificate authorities can be rotated
   clusterctl k3s certificates rotate my-cluster --dry-run
@@ -68,7 +63,46 @@ progress to standard error, and retries failed requests until --timeout.`,
 	c.AddDryRunFlag(cmd, "Check and print the change, without making it.")
 	cmd.Flags().BoolVarP(&yes, "yes", "y", false, "Skip the confirmation prompt.")
 	wait.AddFlags(c, cmd)
+	backup.AddFlags(cmd)
+	checkWait := cmd.PreRunE
+	cmd.PreRunE = func(cmd *cobra.Command, args []string) error {
+		c.Access.Timeout = cli.RequestTimeout // The command can wait without --wait.
+		return checkWait(cmd, args)
+	}
 	return cmd
+}
+
+func rotate(
+	ctx context.Context, c *cli.Env, cmd *cobra.Command, s *target.Scope, wait *cli.WaitFlags, awaitRollout AwaitRollout, backup cli.BackupAfterRotation,
+) (err error) {
+	var writeBackup func(context.Context) error
+	declinesWait := cmd.Flags().Changed("wait") && !wait.Enabled
+	if !declinesWait && !c.DryRun() {
+		if writeBackup, err = backup.Prepare(ctx, cmd, s); err != nil {
+			return err
+		}
+	}
+	writesBackup := writeBackup != nil
+	waits := (wait.Enabled || writesBackup) && !c.DryRun()
+	backupCommand, managesItself := s.BackupCommand(ctx)
+	result, err := requestRotation(ctx, s, c.Now(), !waits && !c.DryRun())
+	if err != nil {
+		return err
+	}
+	switch {
+	case writesBackup:
+		result.Note += "\nThis command writes a new backup after the rollout. If you interrupt it, run this after the rollout: " + backupCommand
+	case managesItself:
+		result.Note += "\nCreate a new backup after the rollout, because older backup files lack the new certificate authorities: " + backupCommand
+	}
+	result.DryRun = c.DryRun()
+	if err := c.Print(result); err != nil || !waits {
+		return err
+	}
+	if err := awaitRollout(ctx, c, wait.Follower(cmd, s.Client), s.Client, s.Reference()); err != nil || !writesBackup {
+		return err
+	}
+	return writeBackup(ctx)
 }
 
 // confirmRotation prompts unless the rotation would be refused. It then reads the cluster again, which may have changed meanwhile.
@@ -104,9 +138,6 @@ func requestRotation(ctx context.Context, s *target.Scope, now time.Time, sugges
 		result.Note = "The command did not check that the rotation is possible, because you lack permission to read the certificate authority Secrets."
 	case suggestStatus:
 		result.Note += " To wait for the rollout, run: " + s.RolloutCommand("status")
-	}
-	if command, managesItself := s.BackupCommand(ctx); managesItself {
-		result.Note += "\nCreate a new backup after the rollout, because older backup files lack the new certificate authorities: " + command
 	}
 	return result, output.Patch(ctx, s.Client, cp.Object, result, func() { *cp.RotateCAsAfter = after })
 }

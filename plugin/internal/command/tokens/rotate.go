@@ -28,17 +28,22 @@ const clockTolerance = time.Minute
 type rotateFlags struct {
 	yes, wait bool
 	timeout   time.Duration
+	backup    cli.BackupAfterRotation
 }
 
 // RotateCommand returns the command "rotate".
-func RotateCommand(c *cli.Env) *cobra.Command {
-	f := &rotateFlags{}
+func RotateCommand(c *cli.Env, backup cli.BackupAfterRotation) *cobra.Command {
+	f := &rotateFlags{backup: backup}
 	var cmd *cobra.Command
 	cmd = c.ControlPlaneCommand("rotate", "Rotate the server and agent tokens without replacing machines",
 		`Replace the server token and the agent token. After a confirmation prompt, the command sets spec.rollout.rotateTokensAfter to
 the management cluster's current time. The operator then restarts K3s on one server at a time, and replaces no machine. With
 a single server, the Kubernetes API is unavailable during the restart. The operator's feature gate TokenRotation must be
-enabled. Create a new backup afterwards, because older backup files lack the new tokens.
+enabled.
+
+Older backups lack the new tokens. In the directory of a cluster from "up", the command writes a new backup when the rotation
+is complete. It first prompts for the passphrase on a terminal, or takes the same flags for the key as "up". In all other
+cases, create the backup yourself.
 
 The command prints the progress. Interrupting it does not stop the rotation. If a rotation is already requested or running,
 the command follows it instead of requesting a second rotation. If the operator refuses the rotation, the command withdraws
@@ -48,8 +53,8 @@ While Cluster API or a K3s provider is not running, or has just started, the sta
 a warning (in JSON: "providerProblem"), and keeps waiting.
 
 The exit code is 0 if the tokens were rotated. It is 1 if the rotation was refused, canceled or superseded, and after
---timeout. It is 2 if the rotation could not be requested, or if you interrupt the command. With --dry-run, it is 1 if the
-command finds an obstacle.
+--timeout. It is 2 if the rotation could not be requested, if the backup fails, or if you interrupt the command. With
+--dry-run, it is 1 if the command finds an obstacle.
 
 With -o json, the command prints one document when it ends. The key "result" is Completed, Refused, Canceled, Superseded (the
 request was changed or the control plane was deleted) or Rotating (the command did not wait for the end).
@@ -77,6 +82,7 @@ The command does not apply to a hosted control plane, whose tokens cannot be rot
 	flags.BoolVarP(&f.yes, "yes", "y", false, "Skip the confirmation prompt.")
 	flags.BoolVar(&f.wait, "wait", true, "Wait until the rotation ends. If false, exit with 0 as soon as the operator has accepted the request.")
 	cli.AddTimeoutFlag(cmd, &f.timeout)
+	backup.AddFlags(cmd)
 	cmd.PreRunE = func(*cobra.Command, []string) error {
 		c.Access.Timeout = cli.RequestTimeout
 		return cli.CheckTimeout(f.timeout)
@@ -117,6 +123,12 @@ func runRotation(ctx context.Context, c *cli.Env, cmd *cobra.Command, f *rotateF
 			return err
 		}
 	}
+	var writeBackup func(context.Context) error
+	if f.wait {
+		if writeBackup, err = f.backup.Prepare(ctx, cmd, s); err != nil {
+			return err
+		}
+	}
 	backupCommand, _ := s.BackupCommand(ctx)
 	var tracker *rotationTracker
 	if request, found := rotationInProgress(s); found {
@@ -133,6 +145,11 @@ func runRotation(ctx context.Context, c *cli.Env, cmd *cobra.Command, f *rotateF
 	err = tracker.follow(ctx, follower, f.wait)
 	if tracker.result.Result == string(controlplanev1.TokenRotationRefused) {
 		err = tracker.withdraw(ctx)
+	}
+	if writeBackup != nil && tracker.result.Result == string(controlplanev1.TokenRotationCompleted) {
+		if err = writeBackup(ctx); err == nil {
+			tracker.result.Advice = ""
+		}
 	}
 	return cmp.Or(errors.Join(err, c.Print(&tracker.result)), tracker.result.negative())
 }
