@@ -28,6 +28,9 @@ func TestSearch_FindsTheNewestSnapshotOfTheClustersData(t *testing.T) {
 	own := object("own/b-200", "real", "ours")
 	later := object("own/on-demand-200", "real", "ours")
 	later.UploadDelay = 300 * time.Millisecond
+	// The bucket's first upload is at 1767225600.
+	misdated, recent := object("own/a-1800000000", "real", "ours"), object("own/a-1767229200", "real", "ours")
+	recent.UploadDelay = time.Hour
 	for name, tc := range map[string]struct {
 		uid     types.UID
 		objects objects
@@ -36,6 +39,7 @@ func TestSearch_FindsTheNewestSnapshotOfTheClustersData(t *testing.T) {
 	}{
 		"by the time in its name":         {"real", objects{object("own/z-100", "real", "ours"), own, object("own/a-300.zip", "real", "ours")}, "own/a-300.zip", nil},
 		"by its upload within one second": {"real", objects{own, later}, "own/on-demand-200", nil},
+		"not from a clock far ahead":      {"real", objects{misdated, recent}, recent.Key, nil},
 		"not of the emptied cluster":      {"real", objects{own, object("own/c-300", "emptied", "ours")}, "own/b-200", nil},
 		"at the top level":                {"real", objects{own, object("c-300", "real", "ours"), object("d-400", "different", "theirs")}, "c-300", nil},
 		"not in a different folder":       {"real", objects{own, object("own2/c-300", "real", "ours"), object("own/sub/c-300", "real", "ours")}, "own/b-200", nil},

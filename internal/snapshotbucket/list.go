@@ -148,15 +148,23 @@ func list(ctx context.Context, client *minio.Client, folders []k3s.SnapshotBucke
 	return objects, nil
 }
 
-// createdAt returns the time in a snapshot's name, as K3s does. The time of the upload changes when a bucket is copied.
+// createdAt returns the time in a snapshot's name, as K3s does. The time of the upload changes when a bucket is copied, so it counts
+// only if the name has no time, or one from a clock that was far ahead.
 func createdAt(name string, uploaded time.Time) time.Time {
 	name = strings.TrimSuffix(name, ".zip")
 	// With 34 bits, the year has four digits, which JSON requires.
 	seconds, err := strconv.ParseUint(name[strings.LastIndexByte(name, '-')+1:], 10, 34)
-	if err != nil {
+	named := time.Unix(int64(seconds), 0) //nolint:gosec // It has only 34 bits.
+	if err != nil || IsMisdated(named, uploaded) {
 		return uploaded.Truncate(time.Second)
 	}
-	return time.Unix(int64(seconds), 0) //nolint:gosec // It has only 34 bits.
+	return named
+}
+
+// IsMisdated reports whether a snapshot's date is so far after a time at which it existed that its server's clock was wrong. The
+// tolerance covers a clock in a wrong time zone.
+func IsMisdated(created, existed time.Time) bool {
+	return created.Sub(existed) > 24*time.Hour
 }
 
 var errorCode = regexp.MustCompile(`^[A-Za-z]{1,40}$`)

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -69,19 +70,25 @@ func (s *Supervisor) SaveSnapshot(ctx context.Context, name string, bucket *Snap
 // minutes.
 //
 // The given name is a prefix: K3s appends the server's name and a timestamp, and the full name is returned. K3s keeps only the
-// five newest snapshots with the same prefix.
+// five newest snapshots with the same prefix. If they all have a later date than the new snapshot, it is kept in addition.
 func (s *Supervisor) SaveSnapshotWith(ctx context.Context, name string, settings SnapshotSettings) (string, error) {
 	// Close the connection so that a retry can reach a different server, in case this one has a full disk or cannot reach the bucket.
 	defer s.withCert.CloseIdleConnections()
 	bucket := settings.Bucket
-	created, err := s.postSnapshot(ctx, name, settings)
+	result, err := s.postSnapshot(ctx, name, settings, snapshotRetention)
 	if status, ok := errors.AsType[*StatusError](err); settings.Dir != "" && ok && status.Code == http.StatusInternalServerError {
 		// K3s returns status 500 if the snapshot directory does not exist, which happens on a server that was created before
 		// etcd-snapshot-dir was set. Retry with the default directory, because the rollout that replaces that server may be
 		// waiting for this snapshot.
 		settings.Dir = ""
-		created, err = s.postSnapshot(ctx, name, settings)
+		result, err = s.postSnapshot(ctx, name, settings, snapshotRetention)
 	}
+	if len(result.Created) > 0 && slices.Contains(result.Deleted, result.Created[0]) {
+		// K3s prunes by date, so snapshots from a clock that was ahead have displaced the new one. They are not deleted instead,
+		// because the clock may be wrong now. A retention of zero prunes nothing.
+		result, err = s.postSnapshot(ctx, name, settings, 0)
+	}
+	created := result.Created
 	switch {
 	case err != nil:
 		return "", fmt.Errorf("saving an etcd snapshot: %w", err)
@@ -94,13 +101,18 @@ func (s *Supervisor) SaveSnapshotWith(ctx context.Context, name string, settings
 	return created[0], nil
 }
 
-// postSnapshot asks the supervisor to save a snapshot. The result has one entry, the snapshot's name, for each copy that was
-// saved: one on disk, and one in the bucket if it was uploaded.
-func (s *Supervisor) postSnapshot(ctx context.Context, name string, settings SnapshotSettings) ([]string, error) {
-	request := snapshotRequest{Operation: "save", Name: []string{name}, Retention: snapshotRetention, Dir: settings.Dir}
+// snapshotResult has one entry, the snapshot's name, for each copy on the disk and for each in the bucket.
+type snapshotResult struct {
+	Created []string `json:"created"`
+	Deleted []string `json:"deleted"`
+}
+
+// postSnapshot asks the supervisor to save a snapshot, and to prune those with the same prefix.
+func (s *Supervisor) postSnapshot(ctx context.Context, name string, settings SnapshotSettings, retention int) (result snapshotResult, _ error) {
+	request := snapshotRequest{Operation: "save", Name: []string{name}, Retention: retention, Dir: settings.Dir}
 	timeout := snapshotTimeout
 	if settings.Bucket != nil {
-		request.S3 = &snapshotS3{*settings.Bucket, snapshotRetention, metav1.Duration{Duration: settings.Timeout}}
+		request.S3 = &snapshotS3{*settings.Bucket, retention, metav1.Duration{Duration: settings.Timeout}}
 		timeout += max(settings.Timeout, 0)
 	}
 	// The timeout must cover the whole operation, because K3s aborts the snapshot when the request is canceled.
@@ -112,17 +124,14 @@ func (s *Supervisor) postSnapshot(ctx context.Context, name string, settings Sna
 	status, responded := errors.AsType[*StatusError](err)
 	switch {
 	case responded && status.Code == http.StatusBadRequest && status.Message != "":
-		return nil, fmt.Errorf("%w: %s", err, status.Message)
+		return result, fmt.Errorf("%w: %s", err, status.Message)
 	case responded && status.Code == http.StatusInternalServerError:
-		return nil, fmt.Errorf("%w. Check the K3s log on the server", err)
+		return result, fmt.Errorf("%w. Check the K3s log on the server", err)
 	case err != nil:
-		return nil, err
+		return result, err
 	}
-	result := struct {
-		Created []string `json:"created"`
-	}{}
 	if err := json.Unmarshal(body, &result); err != nil {
-		return nil, fmt.Errorf("decoding the response: %w", err)
+		return result, fmt.Errorf("decoding the response: %w", err)
 	}
-	return result.Created, nil
+	return result, nil
 }

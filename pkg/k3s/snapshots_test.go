@@ -52,6 +52,24 @@ func TestSaveSnapshotWith_UsesTheDirectoryAndTheS3Timeout(t *testing.T) {
 	assert.Greater(t, time.Until(deadline), time.Hour)
 }
 
+func TestSaveSnapshot_SavesAgainWithoutPruningIfK3sPrunesTheNewSnapshot(t *testing.T) {
+	var retentions []int
+	s := serve(t, func(w http.ResponseWriter, r *http.Request) {
+		var got snapshotRequest
+		assert.NoError(t, json.NewDecoder(r.Body).Decode(&got))
+		retentions = append(retentions, got.Retention)
+		if got.Retention > 0 {
+			answer(t, http.StatusOK, `{"created":["a-s1-1"],"deleted":["a-s1-1"]}`)(w, r)
+			return
+		}
+		answer(t, http.StatusOK, `{"created":["a-s1-2"]}`)(w, r)
+	})
+	name, err := s.SaveSnapshot(t.Context(), "a", nil)
+	require.NoError(t, err)
+	assert.Equal(t, "a-s1-2", name)
+	assert.Equal(t, []int{5, 0}, retentions)
+}
+
 // One server may be unable to reach the bucket while the others can.
 func TestSaveSnapshot_UsesANewConnectionEachTime(t *testing.T) {
 	var connections []string

@@ -15,6 +15,7 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/internal/initialization"
 	"github.com/capk3s/capk3s/internal/snapshot"
+	"github.com/capk3s/capk3s/internal/snapshotbucket"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/token"
 )
@@ -51,10 +52,19 @@ type Catalog struct {
 // HasBucket reports whether the spec configures an S3 bucket for snapshots.
 func (c *Catalog) HasBucket() bool { return snapshot.SettingsOf(c.ControlPlane).Bucket != nil }
 
+// dated returns the known snapshots without those from a clock that was far ahead, which would count as the newest until that date.
+func (c *Catalog) dated() []snapshot.Snapshot {
+	return slices.DeleteFunc(slices.Clone(c.Known), c.isMisdated)
+}
+
+func (c *Catalog) isMisdated(s snapshot.Snapshot) bool {
+	return snapshotbucket.IsMisdated(s.Created.Time, c.Now)
+}
+
 // HasFresh reports whether this cluster has a snapshot with the given name prefix that is younger than maxFreshAge, and was not
 // created before since. If an S3 bucket is configured, only snapshots in the bucket count.
 func (c *Catalog) HasFresh(prefix string, since time.Time) bool {
-	return slices.ContainsFunc(c.Known, func(s snapshot.Snapshot) bool {
+	return slices.ContainsFunc(c.dated(), func(s snapshot.Snapshot) bool {
 		// Compare the token hashes to exclude the snapshots of a deleted cluster that used the same bucket.
 		own := s.TokenHash == "" || c.Token == nil || s.TokenHash == k3s.TokenHash(c.Token.Server)
 		fresh := c.Now.Sub(s.Created.Time) < maxFreshAge && !s.Created.Time.Before(since)

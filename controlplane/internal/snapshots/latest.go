@@ -20,7 +20,7 @@ type BucketSearch struct {
 
 // latest returns the newest snapshot of the cluster's data. It returns nil if there is none, or if that is uncertain.
 func (c *Catalog) latest() (*snapshot.Snapshot, *refusal.Error) {
-	recorded := snapshot.Find(c.Known, controlplanev1.LatestSnapshot)
+	recorded := snapshot.Find(c.dated(), controlplanev1.LatestSnapshot)
 	switch search := c.Search; {
 	case search == nil:
 		return recorded, nil

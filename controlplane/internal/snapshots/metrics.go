@@ -19,10 +19,11 @@ func init() { metrics.Registry.MustRegister(lastSnapshotTime) }
 
 // UpdateMetrics exports the time of the last snapshot in each kind of storage.
 func (c *Catalog) UpdateMetrics() {
+	dated := c.dated()
 	for storage, inBucket := range map[string]bool{"s3": true, "node": false} {
 		labels := prometheus.Labels{"namespace": c.ControlPlane.Namespace, "name": c.ControlPlane.Name, "cluster_name": c.Cluster.Name, "storage": storage}
-		if last := slices.IndexFunc(c.Known, func(s snapshot.Snapshot) bool { return s.InBucket() == inBucket }); last >= 0 {
-			lastSnapshotTime.With(labels).Set(float64(c.Known[last].Created.Unix()))
+		if last := slices.IndexFunc(dated, func(s snapshot.Snapshot) bool { return s.InBucket() == inBucket }); last >= 0 {
+			lastSnapshotTime.With(labels).Set(float64(dated[last].Created.Unix()))
 		} else {
 			lastSnapshotTime.Delete(labels)
 		}

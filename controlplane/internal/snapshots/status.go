@@ -45,8 +45,7 @@ func (c *Catalog) Condition(view *etcd.View, isOutdated collections.Func, notIni
 		return condition(metav1.ConditionUnknown, controlplanev1.ConnectionDownReason, "The servers are unreachable. "+known)
 	case isOverdue(settings.Schedule, c.expectedSince(last), c.Now):
 		return condition(metav1.ConditionFalse, controlplanev1.SnapshotOverdueReason,
-			fmt.Sprintf("No new snapshot has appeared for at least two runs of the schedule %q. %s. Check the K3s logs on the servers",
-				settings.Schedule, known))
+			fmt.Sprintf("No new snapshot has appeared for at least two runs of the schedule %q. %s. %s", settings.Schedule, known, c.overdueAdvice()))
 	case retention != "":
 		return condition(metav1.ConditionTrue, controlplanev1.SnapshotRetentionDiffersReason, retention)
 	case last == nil:
@@ -59,12 +58,22 @@ func (c *Catalog) Condition(view *etcd.View, isOutdated collections.Func, notIni
 	return condition(metav1.ConditionTrue, clusterv1.UpToDateReason, "")
 }
 
+// overdueAdvice names a snapshot from the future, because K3s prunes by date, and can then delete each scheduled snapshot at once.
+func (c *Catalog) overdueAdvice() string {
+	if i := slices.IndexFunc(c.Known, c.isMisdated); i >= 0 {
+		return fmt.Sprintf("Snapshot %s is dated in the future, and such snapshots displace new ones. Correct the servers' clocks, and delete "+
+			"those snapshots with k3s etcd-snapshot delete", c.Known[i].Name)
+	}
+	return "Check the K3s logs on the servers"
+}
+
 // last returns the newest snapshot, or nil. If a bucket is configured, only snapshots in the bucket count.
 func (c *Catalog) last() *snapshot.Snapshot {
-	if last := snapshot.Find(c.Known, controlplanev1.LatestSnapshot); last != nil || c.HasBucket() || len(c.Known) == 0 {
+	dated := c.dated()
+	if last := snapshot.Find(dated, controlplanev1.LatestSnapshot); last != nil || c.HasBucket() || len(dated) == 0 {
 		return last
 	}
-	return &c.Known[0]
+	return &dated[0]
 }
 
 // expectedSince returns the time from which to count missed scheduled snapshots. This is normally the time of the last snapshot.

@@ -17,7 +17,7 @@ type Snapshot struct {
 	TokenHash string
 }
 
-// SaveSnapshot saves a snapshot through the K3s at a local port, and keeps only the newest of that name. It fails unless the host has the
+// SaveSnapshot saves a snapshot through the K3s at a local port, and deletes the earlier ones of that name. It fails unless the host has the
 // claim. It also removes the links of earlier calls that are older than an hour.
 func (s Shell) SaveSnapshot(ctx context.Context, id, port, name string) (Snapshot, error) {
 	reported, err := s.call(ctx, snapshotFunctions, "save_snapshot", id, port, name)

@@ -1,13 +1,13 @@
 # These functions provide a snapshot for the user's computer to download.
 
-# snapshot_command PORT ARGUMENT... uses the long flags of the server's configuration, because K3s refuses two forms of one flag.
+# snapshot_command PORT COMMAND [ARGUMENT]... uses the long flags of the server's configuration, because K3s refuses two forms of one flag.
 snapshot_command() {
-	port=$1
-	shift
-	NO_PROXY='*' k3s etcd-snapshot "$@" --etcd-server="https://127.0.0.1:$port" --etcd-s3=false --etcd-snapshot-compress=false
+	port=$1 subcommand=$2
+	shift 2
+	NO_PROXY='*' k3s etcd-snapshot "$subcommand" --etcd-server="https://127.0.0.1:$port" --etcd-s3=false --etcd-snapshot-compress=false "$@"
 }
 
-# save_snapshot CLAIM PORT NAME saves a snapshot on the server's disk, and keeps only the newest of that name.
+# save_snapshot CLAIM PORT NAME saves a snapshot on the server's disk, and deletes the earlier ones of that name.
 save_snapshot() {
 	has_claim "$1" || {
 		echo "the host has a different claim"
@@ -20,12 +20,16 @@ save_snapshot() {
 		printf '%s\n' "$printed" | tail -n 1
 		return 1
 	}
-	snapshot_command "$2" prune --name="$3" --etcd-snapshot-retention=1 >/dev/null 2>&1 || true
-	path=$(snapshot_command "$2" list 2>/dev/null | sed -n "s|^$name  *file://\(.*/$name\) .*|\1|p")
+	listed=$(snapshot_command "$2" list 2>/dev/null) || true
+	path=$(printf '%s\n' "$listed" | sed -n "s|^$name  *file://\(.*/$name\) .*|\1|p")
 	[ -f "$path" ] || {
 		echo "K3s does not list the snapshot $name"
 		return 1
 	}
+	# K3s' own pruning goes by the time in the names, so a snapshot from a clock that was ahead would displace the new one.
+	for earlier in $(printf '%s\n' "$listed" | sed -n "s|^\($3-[^ ]*\)  *file://.*|\1|p"); do
+		[ "$earlier" = "$name" ] || snapshot_command "$2" delete "$earlier" >/dev/null 2>&1 || true
+	done
 	(umask 077 && mkdir -p "$own")
 	find "$own" -maxdepth 1 -name 'copy-*' -mmin +60 -exec rm -f {} +
 	ln -sf "$path" "$own/copy-$$"
