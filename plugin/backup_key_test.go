@@ -34,7 +34,7 @@ func TestBackup_WarnsThatRecipientsOverrideThePassphrase(t *testing.T) {
 	recipients := filepath.Join(t.TempDir(), "key.pub")
 	require.NoError(t, os.WriteFile(recipients, []byte("\ufeff"+b.recipient+" \r\n"), 0o600))
 	b.file += ".new"
-	r := b.run(t, "backup", "c", "--file", b.file, "--recipients-file", recipients, "--passphrase-file", recipients)
+	r := b.run(t, "backup", "c", "--keys-only", "--file", b.file, "--recipients-file", recipients, "--passphrase-file", recipients)
 	assert.Zero(t, r.code, r.err)
 	assert.Contains(t, r.err, "Warning: --passphrase-file is ignored")
 	assert.Zero(t, b.restore(t).code)
@@ -48,7 +48,7 @@ func TestBackup_AcceptsAnX25519KeyButNotBothKinds(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile(b.identity, []byte(classic.String()), 0o600))
 	b.file += ".new"
-	args := []string{"backup", "c", "--file", b.file, "--recipient", classic.Recipient().String()}
+	args := []string{"backup", "c", "--keys-only", "--file", b.file, "--recipient", classic.Recipient().String()}
 
 	r := b.run(t, append(args, "--recipient", b.recipient)...)
 	assert.NotZero(t, r.code)

@@ -36,7 +36,7 @@ func TestBackup_DuringARotationRestoresBothTokenPairsAndTheRecord(t *testing.T) 
 		}
 		proxy.ServeHTTP(w, r)
 	})
-	r := b.run(t, "backup", "c", "--file", b.file, "--recipient", b.recipient)
+	r := b.run(t, "backup", "c", "--keys-only", "--file", b.file, "--recipient", b.recipient)
 	require.Zero(t, r.code, r.err)
 	assert.Contains(t, r.err, "contains both the previous and the new tokens")
 
@@ -127,7 +127,7 @@ func TestBackup_DuringAnInPlaceUpdateRestoresItsRecord(t *testing.T) {
 		}
 		proxy.ServeHTTP(w, r)
 	})
-	r := b.run(t, "backup", "c", "--file", b.file, "--recipient", b.recipient)
+	r := b.run(t, "backup", "c", "--keys-only", "--file", b.file, "--recipient", b.recipient)
 	require.Zero(t, r.code, r.err)
 	assert.Contains(t, r.err, "The servers are being updated in place")
 

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/capk3s/capk3s/test/envtest"
 	"github.com/capk3s/capk3s/test/programs"
@@ -22,7 +23,9 @@ import (
 func TestBackup_DocumentedScheduleRunsTwiceAndRestoresTheNewest(t *testing.T) {
 	tier.Extended(t)
 	t.Parallel()
-	b := newBackupFixture(t)
+	b, _ := newRunningBackupFixture(t)
+	b.own = []client.Object{b.cluster, b.controlPlane, envtest.Secret(b.cluster, "credentials", map[string]string{"key": "first"})}
+	env.Create(t, b.own[2])
 	page, err := os.ReadFile("../docs/backup.md")
 	require.NoError(t, err)
 	_, section, _ := strings.Cut(string(page), "## Schedule backups\n")
@@ -59,7 +62,7 @@ func TestBackup_DocumentedScheduleRunsTwiceAndRestoresTheNewest(t *testing.T) {
 	shell(job)
 	files, err := os.ReadDir(filepath.Join(directory, "backups"))
 	require.NoError(t, err)
-	assert.Len(t, files, 2)
+	assert.Len(t, files, 4, "two backups and their snapshots")
 
 	b.lose(t)
 	shell("KUBECONFIG=management.kubeconfig " + strings.TrimSpace(restore) + " --yes")

@@ -73,7 +73,7 @@ func newBackupFixture(t *testing.T) *backupFixture {
 
 func (b *backupFixture) backUp(t *testing.T) {
 	t.Helper()
-	r := b.run(t, "backup", "c", "--file", b.file, "--recipient", b.recipient)
+	r := b.run(t, "backup", "c", "--keys-only", "--file", b.file, "--recipient", b.recipient)
 	require.Zero(t, r.code, r.err)
 }
 
@@ -116,7 +116,7 @@ func TestBackup_RestoresOnlyTheClustersObjects(t *testing.T) {
 		assert.Equal(t, managersOf(old), managersOf(object))
 		assert.Empty(t, object.GetOwnerReferences(), "the owners' UIDs no longer exist")
 		assert.Equal(t, old.GetLabels(), object.GetLabels())
-		assert.Equal(t, old.GetAnnotations(), object.GetAnnotations())
+		assert.Equal(t, old.GetAnnotations(), object.GetAnnotations(), "including the record of this backup")
 		if secret, is := object.(*corev1.Secret); is {
 			assert.True(t, assert.ObjectsAreEqual(old.(*corev1.Secret).Data, secret.Data), secret.Name)
 		}
@@ -271,7 +271,7 @@ func TestBackup_NeedsAKey(t *testing.T) {
 		{[]string{"c"}, "use --passphrase-file"},
 		{[]string{"c", "--recipient", "me"}, "--recipient must be a public key"},
 		{[]string{"c", "--passphrase-file", passphrase, "--file", "-"}, "cannot be written to standard output"},
-		{[]string{"c", "--passphrase-file", passphrase}, ""},
+		{[]string{"c", "--passphrase-file", passphrase, "--keys-only"}, ""},
 		{[]string{"c", "--passphrase-file", passphrase}, "already exists"},
 		{[]string{"--restore", released, "--passphrase-file", wrong}, "the passphrase is wrong"},
 		{[]string{"--restore", released, "--passphrase-file", passphrase}, "contains no Cluster"},
@@ -342,7 +342,7 @@ func TestBackup_WarnsThatItLacksTheReservationsOfExistingHosts(t *testing.T) {
 	require.NoError(t, remote.UnmarshalJSON([]byte(`{"apiVersion":"infrastructure.cluster.x-k8s.io/v1beta2","kind":"RemoteMachine",
 		"metadata":{"namespace":"`+b.cluster.Namespace+`","name":"m0","labels":{"cluster.x-k8s.io/cluster-name":"c"}}}`)))
 	env.Create(t, remote)
-	r := b.run(t, "backup", "c", "--file", b.file+".new", "--recipient", b.recipient)
+	r := b.run(t, "backup", "c", "--keys-only", "--file", b.file+".new", "--recipient", b.recipient)
 	assert.Zero(t, r.code)
 	assert.Contains(t, r.err, "nor their reservations")
 }
@@ -369,7 +369,7 @@ func TestBackup_HasTheSpareHostsOfItsPoolsAndTheirSecrets(t *testing.T) {
 	deleted.Finalizers = []string{infrav1.Finalizer}
 	env.Create(t, deleted)
 	require.NoError(t, env.Client.Delete(t.Context(), deleted))
-	r := b.run(t, "backup", "c", "--file", b.file+".new", "--recipient", b.recipient, "-o", "json")
+	r := b.run(t, "backup", "c", "--keys-only", "--file", b.file+".new", "--recipient", b.recipient, "-o", "json")
 	assert.Contains(t, r.out, "KThreesSSHHost/own-deleted", "its Machine may still run")
 	assert.Regexp(t, `(?s)Secret/own-ssh.*KThreesSSHHost/own-spare`, r.out, r.err)
 	assert.NotContains(t, r.out, "foreign")

@@ -79,7 +79,7 @@ func TestBackup_FailsOnKeysKnownToBeWrong(t *testing.T) {
 			require.NoError(t, env.Client.Update(t.Context(), b.controlPlane))
 			tc.change(t, b)
 
-			r := b.run(t, "backup", "c", "--file", b.file, "--recipient", b.recipient)
+			r := b.run(t, "backup", "c", "--keys-only", "--file", b.file, "--recipient", b.recipient)
 			if tc.fails != "" {
 				assert.Equal(t, 2, r.code)
 				assert.Contains(t, r.err, "nothing was backed up")

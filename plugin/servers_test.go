@@ -1,6 +1,7 @@
 package plugin_test
 
 import (
+	"io"
 	"net"
 	"net/http"
 	"strings"
@@ -76,6 +77,10 @@ func (s *servers) start(t *testing.T) {
 				return
 			}
 			forTokens.ServeHTTP(w, r)
+			return
+		}
+		if r.URL.Path == "/api/v1/namespaces/kube-system" {
+			_, _ = io.WriteString(w, `{"metadata":{"uid":"served"}}`)
 			return
 		}
 		s.k3s.ServeHTTP(w, r)

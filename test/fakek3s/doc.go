@@ -10,7 +10,7 @@
 //   - Every client is treated as remote, so 127.0.0.1 does not bypass authentication for /db/info.
 //   - It knows no bearer tokens. Tunnels to anything but etcd and port 6443, certificate signing, secrets encryption and S3
 //     settings in a Secret return 501 after authorization.
-//   - etcd serves only its status and its member list, and an alarm blocks no write.
+//   - etcd serves only its status, its member list and a stand-in for a snapshot, and an alarm blocks no write.
 //   - A token rotation cannot be interrupted between its steps, and all servers accept the same passwords.
 //   - A new member votes at once, and deleting a Node does not remove its member.
 //   - Connections stay open when a server stops. While no server runs, their requests get 503.

@@ -2,6 +2,7 @@ package fakek3s
 
 import (
 	"context"
+	"crypto/sha256"
 	"crypto/tls"
 	"crypto/x509"
 	"crypto/x509/pkix"
@@ -10,6 +11,7 @@ import (
 
 	"go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials"
 )
@@ -111,10 +113,23 @@ func (a *etcdAPI) MemberList(ctx context.Context, request *etcdserverpb.MemberLi
 	return list, nil
 }
 
+// Snapshot sends a text that names the member, and then its checksum. Like etcd, it needs no quorum.
+func (a *etcdAPI) Snapshot(_ *etcdserverpb.SnapshotRequest, stream etcdserverpb.Maintenance_SnapshotServer) error {
+	database := []byte("the database of " + a.server.name)
+	checksum := sha256.Sum256(database)
+	if err := stream.Send(&etcdserverpb.SnapshotResponse{Blob: database}); err != nil {
+		return err
+	}
+	return stream.Send(&etcdserverpb.SnapshotResponse{Blob: checksum[:]})
+}
+
 // Range has only the key of the bootstrap data, without its value. It follows storageKey in pkg/cluster/encrypt.go.
 func (a *etcdAPI) Range(_ context.Context, request *etcdserverpb.RangeRequest) (*etcdserverpb.RangeResponse, error) {
 	a.cluster.mu.Lock()
 	defer a.cluster.mu.Unlock()
+	if !request.Serializable && !a.cluster.reachesQuorum(a.server) {
+		return nil, rpctypes.ErrGRPCTimeout
+	}
 	key, response := "/bootstrap/"+hexDigest(a.cluster.stored.passwords.server)[:12], &etcdserverpb.RangeResponse{}
 	if string(request.Key) <= key && key < string(request.RangeEnd) {
 		response.Kvs = []*mvccpb.KeyValue{{Key: []byte(key)}}

@@ -31,6 +31,7 @@ import (
 	"github.com/capk3s/capk3s/plugin/internal/up/livecluster"
 	"github.com/capk3s/capk3s/test/envtest"
 	"github.com/capk3s/capk3s/test/sshserver"
+	"github.com/capk3s/capk3s/test/taskhost"
 	"github.com/capk3s/capk3s/test/tier"
 )
 
@@ -81,7 +82,7 @@ func TestUp_WithoutHostsOnlyWritesABackupAndASnapshot(t *testing.T) {
 	assert.NotContains(t, output, "different token")
 }
 
-func TestUp_WritesTheKeysIfNoSnapshotCanBeCopied(t *testing.T) {
+func TestUp_WritesTheKeysAndFailsIfNoSnapshotCanBeCopied(t *testing.T) {
 	tier.Extended(t)
 	t.Parallel()
 	s := newSite(t, 1)
@@ -96,10 +97,38 @@ func TestUp_WritesTheKeysIfNoSnapshotCanBeCopied(t *testing.T) {
 	} {
 		tc.fault()
 		files := s.files()
-		output := s.up("")
-		assert.Regexp(t, "data is NOT backed up.*"+tc.cause, output)
+		_, err := s.upUntil("", "")
+		require.Error(t, err)
+		assert.Regexp(t, "data is NOT backed up.*"+tc.cause, err.Error())
 		assert.ElementsMatch(t, append(files, s.backups()[len(s.backups())-1]), s.files())
 	}
+	assert.Contains(t, s.up("--keys-only"), "does not contain the cluster's data")
+}
+
+func TestUp_FailsACreationWithoutASnapshotAndSucceedsWhenRunAgain(t *testing.T) {
+	tier.Extended(t)
+	t.Parallel()
+	s := newSite(t, 1)
+	s.hosts[0].Remove("/test/snapshot")
+	_, err := s.upUntil("-f ./lab.yaml --servers pi1", "")
+	require.ErrorContains(t, err, "data is NOT backed up")
+
+	s.hosts[0].Write("/test/snapshot", withChecksum("the data"))
+	s.up("-f ./lab.yaml --servers pi1")
+	assert.Equal(t, withChecksum("the data"), s.decrypt(files.SnapshotBeside(s.backups()[2])))
+	assert.Equal(t, "installed\n", s.hosts[0].Read("/test/starts"))
+}
+
+func TestUp_DeletesAnEarlierSnapshotEvenIfItIsDatedInTheFuture(t *testing.T) {
+	tier.Extended(t)
+	t.Parallel()
+	const snapshots = taskhost.DataDir + "/server/db/snapshots/"
+	s := newSite(t, 1)
+	s.up("-f ./lab.yaml --servers pi1")
+	s.hosts[0].Write(snapshots+"capk3s-up-pi1-4000000000", "from a clock that was ahead")
+	s.hosts[0].Write(snapshots+"on-demand-pi1-1", "of the user")
+	s.up("")
+	assert.Regexp(t, `^capk3s-up-pi1-[12]\d+\non-demand-pi1-1\n$`, s.hosts[0].Run("ls", snapshots))
 }
 
 func TestUp_WithoutHostsNamesTheCommandThatFinishesACreation(t *testing.T) {
@@ -139,14 +168,12 @@ func TestUp_RecoversFromOnlyItsOwnFiles(t *testing.T) {
 func BenchmarkCopySnapshot(b *testing.B) {
 	for _, megabytes := range []int{100, 1000} {
 		b.Run(fmt.Sprint(megabytes, "MB"), func(b *testing.B) {
-			s, h := newSnapshotServer(b, megabytes)
+			vault, download := newSnapshotServer(b, megabytes)
 			var peak uint64
 			for b.Loop() {
 				runtime.GC()
 				done := make(chan error)
-				go func() {
-					done <- s.WriteEncrypted(b.Context(), filepath.Join(b.TempDir(), "copy"), func(to io.Writer) error { return h.Download(b.Context(), "/snapshot", to) })
-				}()
+				go func() { done <- vault.WriteSnapshot(b.Context(), filepath.Join(b.TempDir(), "copy"), download) }()
 				for copying := true; copying; {
 					select {
 					case err := <-done:
@@ -165,18 +192,18 @@ func BenchmarkCopySnapshot(b *testing.B) {
 }
 
 // The snapshot is larger than the limit for other output of a host, whose login script prints a greeting.
-func TestWriteEncrypted_CopiesALargeSnapshot(t *testing.T) {
+func TestWriteSnapshot_CopiesALargeSnapshot(t *testing.T) {
 	t.Parallel()
-	s, h := newSnapshotServer(t, 80)
+	vault, download := newSnapshotServer(t, 80)
 	file := filepath.Join(t.TempDir(), "copy")
-	require.NoError(t, s.WriteEncrypted(t.Context(), file, func(to io.Writer) error { return h.Download(t.Context(), "/snapshot", to) }))
+	require.NoError(t, vault.WriteSnapshot(t.Context(), file, download))
 	info, err := os.Stat(file)
 	require.NoError(t, err)
 	assert.Greater(t, info.Size(), int64(80e6))
 }
 
-// newSnapshotServer returns a host that sends a snapshot of that size for any command.
-func newSnapshotServer(t testing.TB, megabytes int) (*files.Directory, *access.Host) {
+// newSnapshotServer returns a key, and the download from a host that sends a snapshot of that size.
+func newSnapshotServer(t testing.TB, megabytes int) (*backup.Vault, func(context.Context, io.Writer) error) {
 	userKey, hostKey := sshserver.NewKey(t), sshserver.NewKey(t)
 	server := sshserver.Start(t, userKey.PublicKey(), func(command string, _ io.Reader, stdout io.Writer) error {
 		marker, _, _ := strings.Cut(strings.TrimPrefix(command, "echo "), ";")
@@ -200,10 +227,10 @@ func newSnapshotServer(t testing.TB, megabytes int) (*files.Directory, *access.H
 
 	identity, err := age.GenerateX25519Identity() //nolint:staticcheck // Users still have such keys. The other tests use post-quantum ones.
 	require.NoError(t, err)
-	file, s, cmd := filepath.Join(t.TempDir(), "key.txt"), &files.Directory{Vault: &backup.Vault{}}, &cobra.Command{}
+	file, vault, cmd := filepath.Join(t.TempDir(), "key.txt"), &backup.Vault{}, &cobra.Command{}
 	require.NoError(t, os.WriteFile(file, []byte(identity.String()), 0o600))
-	s.Vault.AddFlags(cmd)
+	vault.AddFlags(cmd)
 	require.NoError(t, cmd.Flags().Set("identity", file))
-	require.NoError(t, s.Vault.Load(nil))
-	return s, h
+	require.NoError(t, vault.Load(nil))
+	return vault, func(ctx context.Context, to io.Writer) error { return h.Download(ctx, "/snapshot", to) }
 }

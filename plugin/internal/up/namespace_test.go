@@ -121,7 +121,7 @@ func TestUp_FollowsAMoveAndRecoversFromASnapshotBeforeIt(t *testing.T) {
 	require.NoError(t, err)
 	file, err := s.clusterFiles().NextBackup()
 	require.NoError(t, err)
-	_, _, err = s.clusterFiles().Vault.BackUp(t.Context(), live.Scope, file)
+	_, err = s.clusterFiles().Vault.SaveKeys(t.Context(), live.Scope, file)
 	require.NoError(t, err)
 	assert.Contains(t, s.up("--servers pi1"), "are in the namespace "+s.namespace)
 	assert.Equal(t, token, s.token())

@@ -71,7 +71,8 @@ func TestUp_SelectsTheBackupThatHasTheSnapshotsToken(t *testing.T) {
 	s.running.Store(false)
 	assert.Contains(t, s.refuse("--erase-hosts --snapshot ./after"), "not saved with the token in any backup in this directory")
 	s.running.Store(true)
-	assert.Contains(t, s.up(""), "NOT backed up, because no snapshot was copied: no recovery could use this backup")
+	_, err := s.upUntil("", "")
+	require.ErrorContains(t, err, "NOT backed up: its token is being rotated or is not verified")
 	s.running.Store(false)
 	assert.Contains(t, s.refuse("--erase-hosts --snapshot ./after"), "before the operator had verified its token")
 
