@@ -20,6 +20,7 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/backuprecord"
 	"github.com/capk3s/capk3s/plugin/internal/etcdsnapshot"
+	"github.com/capk3s/capk3s/test/envtest"
 	"github.com/capk3s/capk3s/test/fakek3s"
 )
 
@@ -149,9 +150,11 @@ func TestBackup_SucceedsWithoutTheDataOnlyOnRequestOrWithAnExternalDatastore(t *
 	assert.Contains(t, result.Note, "--keys-only")
 
 	b.file += ".new"
-	b.changeControlPlane(t, func(cp *controlplanev1.KThreesControlPlane) {
+	require.NoError(t, env.Client.Delete(t.Context(), b.controlPlane)) // The datastore is immutable.
+	b.controlPlane = envtest.ControlPlane(b.cluster, func(cp *controlplanev1.KThreesControlPlane) {
 		cp.Spec.KThreesConfigSpec.ServerConfig.Datastore = bootstrapv1.DatastoreSpec{Endpoint: "https://db.example.com:2379"}
 	})
+	env.Create(t, b.controlPlane)
 	result, r = b.backUpData(t)
 	assert.Zero(t, r.code, r.err)
 	assert.Contains(t, result.Note, "needs its own backup")

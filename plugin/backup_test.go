@@ -75,6 +75,7 @@ func (b *backupFixture) backUp(t *testing.T) {
 	t.Helper()
 	r := b.run(t, "backup", "c", "--keys-only", "--file", b.file, "--recipient", b.recipient)
 	require.Zero(t, r.code, r.err)
+	env.Refresh(t, b.controlPlane) // The backup has recorded itself.
 }
 
 func (b *backupFixture) restore(t *testing.T) ran {
@@ -190,11 +191,11 @@ func TestBackup_KeepsMachinesOfMetal3Running(t *testing.T) {
 	assert.Equal(t, map[string]string{"baremetalhost.metal3.io/status": `{"provisioning":{"state":"provisioned"}}`}, host.GetAnnotations())
 }
 
-// managersOf returns an object's field managers, except those of its status.
+// managersOf returns an object's field managers, except those of its status and of the backup's own record.
 func managersOf(object client.Object) []string {
 	var names []string
 	for _, entry := range object.GetManagedFields() {
-		if entry.Subresource == "" {
+		if entry.Subresource == "" && entry.Manager != "clusterctl-k3s-backup" {
 			names = append(names, entry.Manager+" "+string(entry.Operation))
 		}
 	}

@@ -79,7 +79,8 @@ func TestUp_SelectsTheBackupThatHasTheSnapshotsToken(t *testing.T) {
 	// The command "backup" writes this name.
 	s.running.Store(true)
 	s.verifyToken(secret)
-	assert.Contains(t, s.up(""), "it has a different token than the backup")
+	_, err = s.upUntil("", "")
+	require.ErrorContains(t, err, "it has a different token than the backup")
 	require.NoError(t, os.Rename(s.backups()[3], s.path("lab.age")))
 	s.running.Store(false)
 	s.write("damaged.age", "")
