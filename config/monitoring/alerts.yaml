@@ -105,6 +105,15 @@ spec:
       annotations:
         summary: The etcd snapshots of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} are overdue, or their settings are invalid.
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3ssnapshotoverdue
+    # The metric is absent until clusterctl k3s has recorded a backup, so users of a different tool get no alert.
+    - alert: CAPK3sBackupOutdated
+      expr: |
+        max by (namespace, name, cluster_name) (capk3s_backup_outdated) == 1
+      for: 1h
+      labels: {severity: warning}
+      annotations:
+        summary: The last backup of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} lacks its current token or CAs.
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3sbackupoutdated
     - alert: CAPK3sRolloutStuck
       expr: |
         sum by (namespace, name, cluster_name) ({__name__=~"capi_kthrees(hosted)?controlplane_status_condition", type="RollingOut", status="True"}) == 1

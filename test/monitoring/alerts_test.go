@@ -100,6 +100,11 @@ func TestAlerts_FireForWhatTheyAreAbout(t *testing.T) {
 			is:   condition(controlplanev1.SnapshotsUpToDateCondition, metav1.ConditionFalse, controlplanev1.SnapshotOverdueReason),
 			want: []string{"CAPK3sSnapshotOverdue"},
 		},
+		"the last backup has previous keys": {is: func(s *state) { s.values["capk3s_backup_outdated"] = 1 }, want: []string{"CAPK3sBackupOutdated"}},
+		"a different tool makes the backups": {is: func(s *state) {
+			s.values["capk3s_backup_outdated"] = absent
+			s.values["capk3s_last_backup_timestamp_seconds"] = absent
+		}},
 		"a rollout replaces no server": {is: rollingOut(1), want: []string{"CAPK3sRolloutStuck"}},
 		"a deletion waits for consent": {
 			is: func(s *state) { s.values["capk3s_machine_waiting_for_consent"] = 1 }, want: []string{"CAPK3sMachineWaitingForConsent"},

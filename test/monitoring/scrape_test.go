@@ -1,7 +1,6 @@
 package monitoring
 
 import (
-	"cmp"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -132,7 +131,11 @@ func operatorSamples(job string, values map[string]float64) []sample {
 			}
 			names = append(names, label, value)
 		}
-		samples = append(samples, sample{names, cmp.Or(values[match[1]], 1)})
+		value, isSet := values[match[1]]
+		if !isSet {
+			value = 1
+		}
+		samples = append(samples, sample{names, value})
 	}
 	return samples
 }

@@ -71,8 +71,11 @@ func healthy(change func(*state)) state {
 				Annotations: map[string]string{clusterv1.MachineCertificatesExpiryDateAnnotation: now.AddDate(1, 0, 0).Format(time.RFC3339)},
 			},
 		},
-		up:     map[string]float64{"bootstrap-k3s": 1, "control-plane-k3s": 1},
-		values: map[string]float64{"capk3s_etcd_database_size_bytes": 79, "capk3s_etcd_database_quota_bytes": 100, "capk3s_machine_waiting_for_consent": absent},
+		up: map[string]float64{"bootstrap-k3s": 1, "control-plane-k3s": 1},
+		values: map[string]float64{
+			"capk3s_etcd_database_size_bytes": 79, "capk3s_etcd_database_quota_bytes": 100, "capk3s_machine_waiting_for_consent": absent,
+			"capk3s_backup_outdated": 0,
+		},
 	}
 	if change != nil {
 		change(&s)

@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/backupmetrics"
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
 	"github.com/capk3s/capk3s/internal/initialization"
 	"github.com/capk3s/capk3s/pkg/certs"
@@ -97,6 +98,7 @@ func Reconcile(ctx context.Context, in Input) (Result, error) {
 	var r Result
 	r.Certificates, r.CertificatesErr = certs.Reconcile(ctx, in.CertificatesInput())
 	in.ReconcileToken(ctx, &r)
+	backupmetrics.Update(in.EffectiveOwner().Object, in.Cluster.Name, r.Token, r.Certificates)
 	r.KubeconfigErr = in.reconcileKubeconfig(ctx, r.Certificates)
 	var expiryErr error
 	r.KubeconfigExpiry, expiryErr = in.Memory.parsed.KubeconfigExpiry(ctx, in.Client, in.key())

@@ -17,6 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/backupmetrics"
 )
 
 // Start holds what [Start.Read] needs from a reconciler.
@@ -47,6 +48,7 @@ func (s Start) Read(ctx context.Context, key client.ObjectKey, controlPlane paus
 		return nil, err
 	case err != nil || filtered:
 		s.Forget(err != nil)
+		backupmetrics.Delete(key)
 		return nil, nil
 	}
 	cluster, err := util.GetOwnerCluster(ctx, s.Client, metav1.ObjectMeta{Namespace: key.Namespace, OwnerReferences: controlPlane.GetOwnerReferences()})
