@@ -195,7 +195,7 @@ func TestStatus_ShowsSecretProblems(t *testing.T) {
 func TestStatus_ReportsAPausedControlPlane(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
-	assert.NotContains(t, f.run(t, "status", "c").out, "Paused")
+	assert.NotContains(t, f.run(t, "status", "c").out, "Paused:")
 	require.Zero(t, f.run(t, "rollout", "pause", "c").code)
 	assert.Contains(t, f.run(t, "status", "c").out, "Paused: ")
 	result, _ := runJSON[status](t, f, "status", "c")

@@ -259,12 +259,9 @@ func (r *rolloutState) details() []string {
 		details = append(details, onDeleteMessage)
 	}
 	for i, detail := range details {
-		details[i] = nestedBullets.Replace(detail)
+		details[i] = output.Unbulleted(detail)
 	}
 	return details
 }
-
-// nestedBullets makes a bulleted condition message readable on a single line: "a: * b * c" becomes "a: b; c".
-var nestedBullets = strings.NewReplacer(": * ", ": ", " * ", "; ")
 
 func latest(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }

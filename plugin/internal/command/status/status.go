@@ -12,11 +12,13 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/localvolume"
 	"github.com/capk3s/capk3s/internal/spec/encryption"
 	"github.com/capk3s/capk3s/plugin/internal/cli"
+	"github.com/capk3s/capk3s/plugin/internal/output"
 	"github.com/capk3s/capk3s/plugin/internal/target"
 )
 
@@ -42,6 +44,15 @@ type status struct {
 
 	// Hosted is set only for a hosted control plane. Servers is then empty, and Etcd has no members.
 	Hosted *hostedStatus `json:"hosted,omitempty"`
+
+	// Workers has the cluster's other Machines. It is omitted if there are none.
+	Workers []worker `json:"workers,omitempty"`
+
+	// Hosts has the existing hosts of the cluster's Machines, and the unclaimed hosts of its pools. It is omitted for other providers.
+	Hosts []host `json:"hosts,omitempty"`
+
+	// Backup is omitted while the cluster is being created.
+	Backup *backupStatus `json:"backup,omitempty"`
 
 	// RolloutStopped says why an in-place rollout needs the user's attention. It is omitted otherwise.
 	RolloutStopped string `json:"rolloutStopped,omitempty"`
@@ -94,10 +105,17 @@ type etcd struct {
 
 // Command returns the command "status".
 func Command(c *cli.Env) *cobra.Command {
-	cmd := c.ControlPlaneCommand("status", "Show the servers, etcd, and the cluster's Secrets",
+	cmd := c.ControlPlaneCommand("status", "Show the nodes, etcd, the last backup and the Secrets",
 		`Show the servers and their etcd members, the age of the join tokens and their rotation, the token and certificate Secrets,
 and the conditions of the control plane. For each Secret, the command prints the controlling owner and the expiry date, but
 never the data.
+
+The line "Recoverable" says whether the last backup has the current token and certificate authorities, and whether a snapshot is
+off the servers (in JSON: "backup"). It relies on the record that "backup" and "up" write, and does not check that the files
+still exist. Backups by other tools are not recorded.
+
+Workers are counted, and listed if they are not ready (in JSON, all are under "workers"). On existing hosts, the command also
+lists the cluster's hosts and spares (in JSON: "hosts"). A host is ready only if its Machine is.
 
 If Cluster API or a K3s provider is not running, the servers' health and the conditions may be outdated. The first line is
 then a warning with the cause (in JSON: "providerProblem"), and the exit code is still 0.
@@ -143,6 +161,9 @@ func readStatus(ctx context.Context, s *target.Scope, now time.Time) (*status, e
 	if result.Etcd.Members > 0 && s.Cluster.Spec.ControlPlaneEndpoint.IsValid() {
 		result.Etcd.Database = readDatabase(ctx, s, now)
 	}
+	if !conditions.IsFalse(cp.Object, controlplanev1.InitializedCondition) {
+		result.Backup = readBackup(ctx, s)
+	}
 	if cp.RotateTokensAfter.After(now) {
 		result.RotateTokensAfter = cp.RotateTokensAfter
 	}
@@ -156,7 +177,22 @@ func readStatus(ctx context.Context, s *target.Scope, now time.Time) (*status, e
 	if !encryption.Enabled(s.ControlPlane.ServerSpec()) && s.ManagesItself(ctx) {
 		result.Warnings = append(result.Warnings, unencryptedWarning)
 	}
+	// Permissions that were granted for an earlier release may not include these objects.
+	if err := result.readNodes(ctx, s); err != nil && !target.LacksPermission(err) {
+		result.Warnings = append(result.Warnings, "The workers or the hosts are not shown: "+output.OneLine(err.Error()))
+	}
 	return result, nil
+}
+
+// readNodes adds the workers and the existing hosts.
+func (s *status) readNodes(ctx context.Context, scope *target.Scope) error {
+	machines, err := scope.Machines(ctx, &client.ListOptions{})
+	if err != nil {
+		return err
+	}
+	s.Workers = workersOf(machines)
+	s.Hosts, err = readHosts(ctx, scope, machines, s.ProviderProblem != "")
+	return err
 }
 
 // serversOf summarizes the control plane Machines, oldest first.

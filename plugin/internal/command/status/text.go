@@ -31,11 +31,15 @@ func (s *status) Text(w io.Writer) error {
 	fmt.Fprintf(t, "Control plane:\t%s\n", s.ControlPlane)
 	fmt.Fprintf(t, "Version:\t%s\n", s.Version)
 	fmt.Fprintf(t, "Servers:\t%d\n", ptr.Deref(s.Replicas.Desired, 1))
+	s.workersSummaryText(t)
 	if s.Hosted != nil {
 		s.Hosted.summaryText(t)
 	}
 	if s.Etcd.Database != nil {
 		s.Etcd.Database.text(t)
+	}
+	if s.Backup != nil {
+		s.Backup.text(t, palette, s.now)
 	}
 	s.tokenText(t)
 	if s.Paused {
@@ -63,6 +67,8 @@ func (s *status) Text(w io.Writer) error {
 	} else {
 		s.serversText(t, palette)
 	}
+	s.workersText(t, palette)
+	s.hostsText(t, palette)
 	s.secretsText(t)
 	s.conditionsText(t, palette, seen)
 	return t.Flush()
