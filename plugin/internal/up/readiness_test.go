@@ -37,7 +37,7 @@ func TestUp_PrintsWhyTheClusterIsNotReady(t *testing.T) {
 		reason string
 		cause  func()
 	}{
-		{"host pi4 has neither joined nor is a spare", func() { setFalse(&infrav1.KThreesSSHHost{}, "pi4", clusterv1.ReadyCondition) }},
+		{"host pi4 is not ready yet", func() { setFalse(&infrav1.KThreesSSHHost{}, "pi4", clusterv1.ReadyCondition) }},
 		{"2 of 3 servers are ready: Machine joined-pi2 is not ready: the cause", func() {
 			setFalse(&clusterv1.Machine{}, "joined-pi2", clusterv1.MachineReadyCondition)
 		}},
@@ -56,9 +56,11 @@ func TestUp_PrintsWhyTheClusterIsNotReady(t *testing.T) {
 	} {
 		s.actAsProviders()
 		c.cause()
-		output, err := s.executeWith(s.upCommand(), "--servers pi4", "", func(text string) bool { return strings.Contains(text, "Waiting for all hosts to join: ") })
-		require.ErrorContains(t, err, "interrupted", output)
+		output := s.upInHaste("--servers pi4", func(*run) {}, func(text string) bool { return strings.Contains(text, c.reason) })
+		require.Contains(t, output, "interrupted")
 		require.Contains(t, output, "Waiting for all hosts to join: "+c.reason)
+		state, _, _ := strings.Cut(c.reason, ": ")
+		require.Contains(t, output, "Waiting for all hosts to join: "+state+"\n", "the cause is printed only after a stall")
 	}
 }
 
@@ -70,16 +72,17 @@ func TestUp_ReportsNoSuccessWhileAProviderHasStopped(t *testing.T) {
 	stopped := providers.Deployment(t, "control-plane-k3s")
 	stopped.Namespace = s.namespace
 	var isCreated bool
-	output, err := s.executeWith(s.upCommand(), "--servers pi1", "", func(text string) bool {
+	output := s.upInHaste("--servers pi1", func(*run) {}, func(text string) bool {
 		if !isCreated && strings.Contains(text, "Adding the hosts") {
 			isCreated = true
 			require.NoError(t, env.Client.Create(t.Context(), stopped))
 			stopped.Status = appsv1.DeploymentStatus{ObservedGeneration: 1, Replicas: 1}
 			require.NoError(t, env.Client.Status().Update(t.Context(), stopped))
 		}
-		return strings.Contains(text, "Waiting for all hosts to join: ")
+		return strings.Contains(text, "may be outdated")
 	})
 	require.NoError(t, env.Client.Delete(t.Context(), stopped))
-	require.ErrorContains(t, err, "interrupted", output)
-	require.Contains(t, output, "Waiting for all hosts to join: The status may be outdated")
+	require.Contains(t, output, "interrupted")
+	require.Contains(t, output, "the providers have not reported yet: The status may be outdated")
+	require.Contains(t, output, "Waiting for all hosts to join: the providers have not reported yet\n")
 }

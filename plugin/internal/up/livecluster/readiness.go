@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
@@ -16,6 +17,7 @@ import (
 	"github.com/capk3s/capk3s/internal/initialization"
 	"github.com/capk3s/capk3s/internal/localvolume"
 	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/plugin/internal/output"
 	"github.com/capk3s/capk3s/plugin/internal/target"
 	"github.com/capk3s/capk3s/plugin/internal/up/access"
 	"github.com/capk3s/capk3s/plugin/internal/up/progress"
@@ -33,27 +35,38 @@ func AwaitReady(ctx context.Context, m *target.Management, name string, hosts ac
 			return err
 		}
 		if problem := providers.Problem(ctx, live.Cluster); problem != "" {
-			return progress.PendingError(problem)
+			return unconfirmed(problem)
 		}
-		var waitingHost string
+		var waitingHost *delay
 		for _, h := range hosts {
 			state, isSettled := live.Describe(h.Name)
 			if state != "" {
 				p.Say(h.Name, "%s", state)
 			}
 			if !isSettled {
-				waitingHost = cmp.Or(waitingHost, "host "+h.Name+" has neither joined nor is a spare")
+				waitingHost = cmp.Or(waitingHost, &delay{Reason: "host " + h.Name + " is not ready yet"})
 			}
 		}
-		reason := cmp.Or(live.controlPlaneProblem(), waitingHost, live.missingMachines(), live.healthProblem())
-		if reason == "" {
-			reason = providers.Confirm(ctx, live.Cluster)
+		if delayed := cmp.Or(live.controlPlaneProblem(), live.missingMachines(), waitingHost, live.healthProblem()); delayed != nil {
+			return delayed
 		}
-		if reason != "" {
-			return progress.PendingError(reason)
+		if problem := providers.Confirm(ctx, live.Cluster); problem != "" {
+			return unconfirmed(problem)
 		}
 		return nil
 	})
+}
+
+type delay = progress.DelayError
+
+// unconfirmed withholds the advice for a stopped provider, because the providers start or move in every healthy creation and recovery.
+func unconfirmed(problem string) *delay {
+	return &delay{Reason: "the providers have not reported yet", Cause: problem}
+}
+
+// causeOf returns the message of a condition on one line.
+func causeOf(object conditions.Getter, condition string) string {
+	return output.Unbulleted(conditions.GetMessage(object, condition))
 }
 
 // Describe returns the progress of a host, and whether it has joined or is a spare. The state is empty before the provider's first report.
@@ -81,7 +94,7 @@ func (l *State) Describe(name string) (state string, isSettled bool) {
 		case localvolume.IsRetired(machine):
 			return "Kept for the local volumes of the deleted Machine " + machine.Name, true
 		case !machine.DeletionTimestamp.IsZero():
-			return describeDeletion(machine), false
+			return describeDeletion(machine).Reason, false
 		case machine.Status.NodeRef.IsDefined():
 			return "Joined as Node " + machine.Status.NodeRef.Name, isReady(machine)
 		default:
@@ -100,19 +113,28 @@ func IsServer(machine *clusterv1.Machine) bool {
 	return metav1.HasLabel(machine.ObjectMeta, clusterv1.MachineControlPlaneLabel)
 }
 
-func describeDeletion(machine *clusterv1.Machine) string {
-	return WithCause("Machine "+machine.Name+" is being deleted", conditions.GetMessage(machine, clusterv1.MachineDeletingCondition))
+func describeDeletion(machine *clusterv1.Machine) *delay {
+	// A deletion that waits for the user's consent is explained at once.
+	reason := WithCause("Machine "+machine.Name+" is being deleted", causeOf(machine, controlplanev1.MachineWaitingForConsentCondition))
+	return &delay{Reason: reason, Cause: causeOf(machine, clusterv1.MachineDeletingCondition)}
 }
 
-// controlPlaneProblem returns what keeps the operator from creating servers, or "".
-func (l *State) controlPlaneProblem() string {
+// passingKeyStates are the reasons for unavailable keys that end without the user's help.
+var passingKeyStates = []string{controlplanev1.TokenUnverifiedReason, controlplanev1.TokenRotatingReason, controlplanev1.CertificatesUnverifiedReason}
+
+// controlPlaneProblem returns what keeps the operator from creating servers, or nil.
+func (l *State) controlPlaneProblem() *delay {
 	controlPlane := l.KThrees()
 	if ptr.Deref(l.Cluster.Spec.Paused, false) {
-		return "the Cluster is paused. To continue, set its spec.paused to false"
+		return &delay{Reason: "the Cluster is paused. To continue, set its spec.paused to false"}
 	}
 	for _, condition := range []string{controlplanev1.SpecValidCondition, controlplanev1.TokenAvailableCondition, controlplanev1.CertificatesAvailableCondition} {
-		if conditions.IsFalse(controlPlane, condition) {
-			return fmt.Sprintf("%s is false: %s", condition, conditions.GetMessage(controlPlane, condition))
+		switch cause := causeOf(controlPlane, condition); {
+		case !conditions.IsFalse(controlPlane, condition):
+		case slices.Contains(passingKeyStates, conditions.GetReason(controlPlane, condition)):
+			return &delay{Reason: "the operator has not verified the token and the CAs yet", Cause: cause}
+		default:
+			return &delay{Reason: condition + " is false: " + cause}
 		}
 	}
 	for i := range l.Machines.Items {
@@ -120,11 +142,11 @@ func (l *State) controlPlaneProblem() string {
 			return describeDeletion(machine)
 		}
 	}
-	return ""
+	return nil
 }
 
-// missingMachines returns "" if the control plane and the MachineDeployments have their ready Machines.
-func (l *State) missingMachines() string {
+// missingMachines returns nil if the control plane and the MachineDeployments have their ready Machines.
+func (l *State) missingMachines() *delay {
 	var servers, workers []clusterv1.Machine
 	for _, machine := range l.Machines.Items {
 		switch {
@@ -142,8 +164,8 @@ func (l *State) missingMachines() string {
 	return cmp.Or(countReady("servers", servers, ptr.Deref(l.KThrees().Spec.Replicas, 1)), countReady("workers", workers, wantedWorkers))
 }
 
-// countReady returns "" if enough of the Machines are ready.
-func countReady(role string, machines []clusterv1.Machine, wanted int32) string {
+// countReady returns nil if enough of the Machines are ready.
+func countReady(role string, machines []clusterv1.Machine, wanted int32) *delay {
 	var ready int32
 	var cause string
 	for i := range machines {
@@ -151,28 +173,30 @@ func countReady(role string, machines []clusterv1.Machine, wanted int32) string 
 		case isReady(machine):
 			ready++
 		case machine.DeletionTimestamp.IsZero():
-			cause = cmp.Or(cause, WithCause("Machine "+machine.Name+" is not ready", conditions.GetMessage(machine, clusterv1.MachineReadyCondition)))
+			cause = cmp.Or(cause, WithCause("Machine "+machine.Name+" is not ready", causeOf(machine, clusterv1.MachineReadyCondition)))
+		default:
+			cause = cmp.Or(cause, describeDeletion(machine).Error())
 		}
 	}
 	if ready >= wanted {
-		return ""
+		return nil
 	}
-	return WithCause(fmt.Sprintf("%d of %d %s are ready", ready, wanted, role), cause)
+	return &delay{Reason: fmt.Sprintf("%d of %d %s are ready", ready, wanted, role), Cause: cause}
 }
 
-// healthProblem returns "" once the operator has recorded the cluster, and reports a healthy etcd for the current spec.
-func (l *State) healthProblem() string {
+// healthProblem returns nil once the operator has recorded the cluster, and reports a healthy etcd for the current spec.
+func (l *State) healthProblem() *delay {
 	controlPlane := l.KThrees()
 	isCurrent := controlPlane.Status.ObservedGeneration >= controlPlane.Generation
 	hasServers := ptr.Deref(controlPlane.Status.ReadyReplicas, 0) >= ptr.Deref(controlPlane.Spec.Replicas, 1)
 	hasEtcd := !k3s.UsesDatastore(&controlPlane.Spec.KThreesConfigSpec)
 	switch {
 	case !l.IsRecorded() || !isCurrent || !hasServers:
-		return "the operator has not reported the servers yet"
+		return &delay{Reason: "the operator has not reported the servers yet"}
 	case hasEtcd && !conditions.IsTrue(controlPlane, controlplanev1.EtcdClusterHealthyCondition):
-		return WithCause("etcd does not have all its members yet", conditions.GetMessage(controlPlane, controlplanev1.EtcdClusterHealthyCondition))
+		return &delay{Reason: "etcd does not have all its members yet", Cause: causeOf(controlPlane, controlplanev1.EtcdClusterHealthyCondition)}
 	case !conditions.IsTrue(l.Cluster, clusterv1.ClusterAvailableCondition):
-		return WithCause("the Cluster is not available", conditions.GetMessage(l.Cluster, clusterv1.ClusterAvailableCondition))
+		return &delay{Reason: "the Cluster is not available yet", Cause: causeOf(l.Cluster, clusterv1.ClusterAvailableCondition)}
 	}
-	return ""
+	return nil
 }

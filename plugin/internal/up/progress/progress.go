@@ -198,6 +198,34 @@ type PendingError string
 
 func (e PendingError) Error() string { return string(e) }
 
+// DelayError is like [PendingError], but has a cause that would only alarm the user of a healthy run, such as a raw condition or
+// advice for a repair. The cause is printed only after [stall.ReportAfter] without progress.
+type DelayError struct {
+	// Reason is printed at once. Cause may be empty.
+	Reason, Cause string
+}
+
+func (e *DelayError) Error() string {
+	if e.Cause == "" {
+		return e.Reason
+	}
+	return e.Reason + ": " + e.Cause
+}
+
+// sayDelay prints the reason of a delay like a state. Its cause is never progress, and is printed only once in a stage.
+func (p *Printer) sayDelay(subject, state string, delay *DelayError) {
+	p.Say(subject, "%s: %s", state, delay.Reason)
+	p.mutex.Lock()
+	defer p.mutex.Unlock()
+	// The error of a timeout quotes this line.
+	p.last = subject + ": " + output.OneLine(state+": "+delay.Error())
+	isStalled := p.Now().Sub(p.advanced) >= stall.ReportAfter
+	if gist := stall.Gist(p.last); isStalled && delay.Cause != "" && !p.seen[gist] {
+		p.seen[gist] = true
+		_ = p.write(p.Stamped(p.last))
+	}
+}
+
 // quietPeriod is how long errors are expected, for example while a webhook starts.
 const quietPeriod = 45 * time.Second
 
@@ -208,11 +236,15 @@ func (p *Printer) Await(ctx context.Context, subject, state string, attempt func
 	var follower cli.Follower // It has no timeout, because ctx has the timeout of the whole command.
 	return follower.Follow(ctx, cli.Operation{}, func(ctx context.Context) (bool, error) {
 		err := attempt()
+		delay, isDelayed := errors.AsType[*DelayError](err)
 		switch reason, isPending := errors.AsType[PendingError](err); {
 		case err == nil || ctx.Err() != nil:
 			return true, ctx.Err()
 		case isPending:
 			p.Say(subject, "%s: %s", state, reason)
+			expectedUntil = p.Now().Add(quietPeriod)
+		case isDelayed:
+			p.sayDelay(subject, state, delay)
 			expectedUntil = p.Now().Add(quietPeriod)
 		case p.Now().After(expectedUntil):
 			p.sayFailure(subject, state, err)
