@@ -121,6 +121,7 @@ func TestUpgrade_PrintsTheProgressOfAnInPlaceUpdate(t *testing.T) {
 			r := f.runWatched(t, says, finish, "upgrade", "c1", "--version", newer, "--timeout", "20s")
 			assert.Zero(t, r.code, r.err)
 			assert.Equal(t, 1, strings.Count(r.err, says), r.err)
+			assert.Regexp(t, `(?s)c1: Upgrading the servers: 0 of 1 on .*c1: Upgrading the servers: 1 of 1 on `, r.err)
 			assert.Equal(t, []string{newer, newer}, f.versions(t, "c1"))
 		})
 	}

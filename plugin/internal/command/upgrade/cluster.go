@@ -46,6 +46,10 @@ type versionedObject struct {
 	// desired and ready are the replica counts of a control plane or a MachinePool. They are left nil for a Cluster or a
 	// MachineDeployment, whose health is checked through conditions instead.
 	desired, ready *int32
+
+	// group names the object's replicas in the progress, and size is their desired number. size is nil for a Cluster.
+	group string
+	size  *int32
 }
 
 // healthyConditions lists the status that each condition must have for an upgrade to be complete. A condition is not checked if
@@ -94,6 +98,7 @@ func upgradeSteps(ctx context.Context, s *target.Scope) ([][]*versionedObject, e
 	servers := &versionedObject{
 		object: cp.Object, kind: cp.Kind.Name, version: cp.Version, managed: managed, runsPods: cp.RunsPods,
 		observedGeneration: cp.ObservedGeneration, running: cp.Versions, desired: cp.Replicas.Desired, ready: cp.Replicas.Ready,
+		group: "the servers", size: cp.Replicas.Desired,
 	}
 	workers, err := listWorkers(ctx, s, managed)
 	if err != nil || !managed {
@@ -123,6 +128,7 @@ func listWorkers(ctx context.Context, s *target.Scope, managed bool) ([]*version
 		workers = append(workers, &versionedObject{
 			object: d, kind: "MachineDeployment", version: &d.Spec.Template.Spec.Version, managed: managed,
 			observedGeneration: d.Status.ObservedGeneration, running: d.Status.Versions, bootstrap: d.Spec.Template.Spec.Bootstrap.ConfigRef,
+			group: "MachineDeployment " + d.Name, size: d.Spec.Replicas,
 		})
 	}
 	for i := range pools.Items {
@@ -130,7 +136,7 @@ func listWorkers(ctx context.Context, s *target.Scope, managed bool) ([]*version
 		workers = append(workers, &versionedObject{
 			object: p, kind: "MachinePool", version: &p.Spec.Template.Spec.Version, managed: managed,
 			observedGeneration: p.Status.ObservedGeneration, running: p.Status.Versions, bootstrap: p.Spec.Template.Spec.Bootstrap.ConfigRef,
-			desired: p.Spec.Replicas, ready: p.Status.ReadyReplicas,
+			desired: p.Spec.Replicas, ready: p.Status.ReadyReplicas, group: "MachinePool " + p.Name, size: p.Spec.Replicas,
 		})
 	}
 	return workers, nil

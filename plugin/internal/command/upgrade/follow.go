@@ -4,13 +4,12 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"strings"
+	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/plugin/internal/cli"
-	"github.com/capk3s/capk3s/plugin/internal/output"
 	"github.com/capk3s/capk3s/plugin/internal/target"
 )
 
@@ -24,6 +23,15 @@ func upgradeCluster(ctx context.Context, m *target.Management, follower *cli.Fol
 	}
 	c.show(follower, c.Message)
 	upgraded := map[string]bool{}
+	var gap statusGap
+	// explain returns the text for a poll that has no current status.
+	explain := func(cause string) string {
+		restartsOwnAPI := c.backupCommand != "" && len(upgraded) > 0
+		if restartsOwnAPI && gap.isExpected(time.Now()) {
+			return "is waiting for the API and the providers, which pause while a server restarts"
+		}
+		return cause
+	}
 	err := follower.Follow(ctx, cli.Operation{Name: "upgrade", BackOff: true}, func(ctx context.Context) (bool, error) {
 		var waitsFor, problem string
 		s, steps, err := readUpgrade(ctx, m, key)
@@ -33,6 +41,9 @@ func upgradeCluster(ctx context.Context, m *target.Management, follower *cli.Fol
 		}
 		if err == nil && problem == "" {
 			waitsFor, err = continueUpgrade(ctx, s, steps, version, upgraded)
+			if err == nil {
+				c.showCounts(follower, steps, version)
+			}
 			if err == nil && waitsFor == "" {
 				problem = follower.Providers.Confirm(ctx, s.Cluster)
 			}
@@ -44,15 +55,17 @@ func upgradeCluster(ctx context.Context, m *target.Management, follower *cli.Fol
 			return false, nil // Keep the last wait message, which is more useful than the cancellation error.
 		case err != nil:
 			c.Message = err.Error()
-			c.show(follower, c.Message)
+			c.show(follower, explain(c.Message))
 			return false, nil
 		}
 		c.ProviderProblem = problem
-		switch update := updateProgress(s); {
-		case problem != "":
+		if problem != "" {
 			c.Message = problem
-			c.show(follower, "is waiting. "+problem)
+			c.show(follower, explain("is waiting. "+problem))
 			return false, nil
+		}
+		gap = statusGap{}
+		switch update := updateProgress(s); {
 		case update == "" || waitsFor == "":
 			c.Message = waitsFor
 		default:
@@ -76,13 +89,6 @@ func upgradeCluster(ctx context.Context, m *target.Management, follower *cli.Fol
 	case len(upgraded) == 0:
 		c.State = upgradePending
 	}
-}
-
-// show prints the cluster's state, followed by a text that may be empty.
-func (c *clusterUpgrade) show(follower *cli.Follower, text string) {
-	cluster := c.Namespace + "/" + c.Cluster
-	state := output.PaletteFor(follower.Progress).Paint(stateColors[c.State], c.State)
-	follower.Show(cluster, strings.TrimSpace(fmt.Sprintf("%s: %s %s", cluster, state, output.OneLine(text))))
 }
 
 // continueUpgrade advances a cluster's upgrade without blocking. It sets the version on the next objects to upgrade, and records
