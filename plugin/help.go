@@ -13,9 +13,9 @@ const helpWidth = 80
 
 func init() { cobra.AddTemplateFunc("wrappedFlags", wrappedFlags) }
 
-// addSection adds commands to parent, whose help lists them under the heading "TITLE Commands". Commands without a section are listed last.
+// addSection adds commands to parent, whose help lists them under the title. Commands without a section are listed last.
 func addSection(parent *cobra.Command, title string, commands ...*cobra.Command) {
-	parent.AddGroup(&cobra.Group{ID: title, Title: title + " Commands:"})
+	parent.AddGroup(&cobra.Group{ID: title, Title: title + ":"})
 	for _, cmd := range commands {
 		cmd.GroupID = title
 	}

@@ -47,7 +47,7 @@ func TestHelp_HasAnExampleForEveryCommand(t *testing.T) {
 func TestHelp_ListsEachCommandForClustersInASection(t *testing.T) {
 	t.Parallel()
 	help := printed(t, cli.K3sProgram, "--help")
-	assert.Regexp(t, `\nBackup and Recovery Commands:\n  backup .*\n  restore .*\n  snapshots .*\n\n`, help)
+	assert.Regexp(t, `\nBackup and Recovery Commands \(for a cluster from up, use "up NAME"\):\n  backup .*\n  restore .*\n  snapshots .*\n\n`, help)
 	assert.Regexp(t, `\nAdditional Commands:\n  completion .*\n  help .*\n  version .*\n\n`, help)
 }
 

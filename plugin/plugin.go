@@ -94,13 +94,14 @@ func newRoot(p cli.Program, out io.Writer) *cobra.Command {
 
 func k3sGroup(c *cli.Env, rolloutGroup *cobra.Command) *cobra.Command {
 	cmd := cli.Group("k3s", "Manage K3s control planes", versionCommand(c))
-	addSection(cmd, "Inspection", status.Command(c), diff.Command(c), validate.Command(c),
+	addSection(cmd, "Inspection Commands", status.Command(c), diff.Command(c), validate.Command(c),
 		cli.Group("takeover", "Plan the migration from cluster-api-k3s to this operator", takeover.PlanCommand(c)))
-	addSection(cmd, "Maintenance", upgrade.Command(c), rolloutGroup,
+	addSection(cmd, "Maintenance Commands", upgrade.Command(c), rolloutGroup,
 		cli.Group("certificates", "Rotate the certificate authorities", certificates.RotateCommand(c, rollout.Await, up.BackupAfterRotation(c, pluginVersion()))),
 		cli.Group("token", "Verify or rotate the join tokens", tokens.VerifyCommand(c), tokens.RotateCommand(c, up.BackupAfterRotation(c, pluginVersion()))))
-	addSection(cmd, "Backup and Recovery", backup.Command(c), snapshots.Command(c), restore.Command(c))
-	addSection(cmd, "Existing Host", up.Command(c, pluginVersion()), up.DownCommand(c),
+	addSection(cmd, `Backup and Recovery Commands (for a cluster from up, use "up NAME")`,
+		backup.Command(c), snapshots.Command(c), restore.Command(c))
+	addSection(cmd, "Existing Host Commands", up.Command(c, pluginVersion()), up.DownCommand(c),
 		cli.Group("hosts", "Describe existing hosts", hosts.GenerateCommand(c)))
 	cmd.Long = `Manage K3s control planes through the management cluster.
 
