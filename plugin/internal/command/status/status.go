@@ -54,6 +54,9 @@ type status struct {
 	// Backup is omitted while the cluster is being created.
 	Backup *backupStatus `json:"backup,omitempty"`
 
+	// Volumes is omitted if each local volume has its Node and no host keeps a directory, or if the control plane is not available.
+	Volumes volumes `json:"volumes,omitzero"`
+
 	// RolloutStopped says why an in-place rollout needs the user's attention. It is omitted otherwise.
 	RolloutStopped string `json:"rolloutStopped,omitempty"`
 
@@ -117,6 +120,9 @@ still exist. Backups by other tools are not recorded.
 Workers are counted, and listed if they are not ready (in JSON, all are under "workers"). On existing hosts, the command also
 lists the cluster's hosts and spares (in JSON: "hosts"). A host is ready only if its Machine is.
 
+While the control plane is available, the command names each claim whose local volume has no Node, with the next step, and the
+directories that hosts have kept through a restore and that no volume uses (in JSON: "volumes").
+
 If Cluster API or a K3s provider is not running, the servers' health and the conditions may be outdated. The first line is
 then a warning with the cause (in JSON: "providerProblem"), and the exit code is still 0.
 
@@ -163,6 +169,9 @@ func readStatus(ctx context.Context, s *target.Scope, now time.Time) (*status, e
 	}
 	if !conditions.IsFalse(cp.Object, controlplanev1.InitializedCondition) {
 		result.Backup = readBackup(ctx, s)
+	}
+	if conditions.IsTrue(cp.Object, controlplanev1.AvailableCondition) {
+		result.Volumes = readVolumes(ctx, s)
 	}
 	if cp.RotateTokensAfter.After(now) {
 		result.RotateTokensAfter = cp.RotateTokensAfter

@@ -51,6 +51,7 @@ func (s *status) Text(w io.Writer) error {
 	if s.RolloutStopped != "" {
 		fmt.Fprintf(t, "Rollout stopped:\t%s\n", palette.Paint(output.Red, s.RolloutStopped))
 	}
+	s.Volumes.text(t, palette)
 	for _, warning := range warnings {
 		fmt.Fprintf(t, "Warning:\t%s\n", warning)
 	}

@@ -23,7 +23,8 @@ import (
 	"github.com/capk3s/capk3s/plugin/internal/up/progress"
 )
 
-// AwaitReady waits until each named host has joined or is a spare, etcd has its members, and running providers have reported that.
+// AwaitReady waits until each named host has joined or is a spare, etcd has its members, the kept volumes have their Nodes,
+// and running providers have reported that.
 func AwaitReady(ctx context.Context, m *target.Management, name string, hosts access.Hosts, p *progress.Printer) error {
 	providers := m.WatchProviders()
 	return p.Await(ctx, name, "Waiting for all hosts to join", func() error {
@@ -49,6 +50,9 @@ func AwaitReady(ctx context.Context, m *target.Management, name string, hosts ac
 		}
 		if delayed := cmp.Or(live.controlPlaneProblem(), live.missingMachines(), waitingHost, live.healthProblem()); delayed != nil {
 			return delayed
+		}
+		if err := live.checkVolumes(ctx); err != nil {
+			return err
 		}
 		if problem := providers.Confirm(ctx, live.Cluster); problem != "" {
 			return unconfirmed(problem)
