@@ -9,9 +9,13 @@ import (
 	"slices"
 	"strings"
 	"syscall"
+	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 )
+
+// WrongClockProcedure says how to renew the certificates that were issued while a clock was ahead.
+const WrongClockProcedure = "https://github.com/capk3s/capk3s/blob/main/docs/up-troubleshooting.md#renew-certificates-that-are-not-yet-valid"
 
 // ExplainAPIError adds the remedy to the error of a request with the cluster's kubeconfig, if one is known. It returns nil for nil.
 func (c *Client) ExplainAPIError(err error) error {
@@ -30,6 +34,8 @@ func (c *Client) AdviceForAPIError(err error) string {
 		return ""
 	case IsUnauthenticated(err):
 		return fmt.Sprintf("If %s has expired, move it away", c.Files.KubeconfigFile())
+	case isInvalid && invalid.Reason == x509.Expired && invalid.Cert != nil && time.Now().Before(invalid.Cert.NotBefore):
+		return "The server's certificate is not yet valid. If this computer's clock is correct, a server's clock is or was ahead: see " + WrongClockProcedure
 	case isInvalid && invalid.Reason == x509.Expired:
 		return "Check the clocks of this computer and of the servers. If they are correct, restart K3s, which renews its certificate"
 	case isUntrusted:

@@ -9,6 +9,7 @@ import (
 	"net/url"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -31,6 +32,7 @@ func TestAdviceForAPIError_BlamesTheKubeconfigOnlyIfItIsRefused(t *testing.T) {
 		{request(context.DeadlineExceeded), "firewalls"},
 		{request(&net.OpError{Op: "proxyconnect", Err: syscall.ECONNREFUSED}), "NO_PROXY"},
 		{request(x509.CertificateInvalidError{Reason: x509.Expired}), "clocks"},
+		{request(x509.CertificateInvalidError{Reason: x509.Expired, Cert: &x509.Certificate{NotBefore: time.Now().Add(time.Hour)}}), WrongClockProcedure},
 		{request(x509.UnknownAuthorityError{}), "no other cluster"},
 		{apierrors.NewServiceUnavailable("starting"), ""},
 	} {
