@@ -34,6 +34,7 @@ type Installer struct {
 func (in Installer) Install(ctx context.Context) error {
 	var found installation
 	var servers serverPool
+	var early *certificate
 	err := in.Progress.Await(ctx, in.Name, "Checking the providers", func() (err error) {
 		if err = in.checkNamespaces(ctx); err != nil {
 			return err
@@ -41,11 +42,17 @@ func (in Installer) Install(ctx context.Context) error {
 		if servers, err = in.readServerPool(ctx); err != nil {
 			return err
 		}
+		if early, err = in.findEarlyCertificate(ctx); err != nil {
+			return err
+		}
 		found, err = in.readInstallation(ctx)
 		return err
 	})
 	if err != nil {
 		return err
+	}
+	if early != nil {
+		return early.notYetValid()
 	}
 	wanted, err := in.selectImage(ctx, found, servers)
 	if err != nil {
@@ -119,6 +126,9 @@ func (in Installer) runInstallation(ctx context.Context, found installation, wan
 		}
 	}
 	if err := in.awaitCertManager(ctx); err != nil {
+		return err
+	}
+	if err := in.awaitAPIServices(ctx); err != nil {
 		return err
 	}
 	if slices.ContainsFunc(k3sProviders, func(provider string) bool { return found.isOutdated(provider, wanted) }) {
@@ -230,6 +240,7 @@ func (in Installer) WarnOfProviders(ctx context.Context, b *files.Blueprint) {
 	if found.usersCertManager != nil {
 		in.warnOfCertManager(found)
 	}
+	in.warnOfEarlyCertificate(ctx)
 	in.warnOfPlacement(ctx, b, found)
 	in.warnOfAddOns(ctx, b)
 }
