@@ -215,6 +215,8 @@ func (k *kubeconfig) outdated(config *clientcmdapi.Config) (why string, renewal 
 		return "the server CA changed", renewal
 	case certificate.CheckSignatureFrom(clientCA) != nil:
 		return "the client CA changed", renewal
+	case k.Now.Before(certificate.NotBefore):
+		return "the previous client certificate was not yet valid, because a clock was ahead", renewal
 	case !k.Now.Before(renewal):
 		return "the previous client certificate had passed half of its lifetime", renewal
 	case !slices.Contains(certificate.Subject.Organization, adminOrganization):

@@ -119,6 +119,11 @@ func TestReconcileKubeconfig_RenewsByPatch(t *testing.T) {
 		"not yet half of it": {func(_ *testing.T, f *kubeconfigFixture) {
 			f.KubeconfigInput.Now = time.Now().Add(181 * 24 * time.Hour)
 		}, ""},
+		"the clock was ahead": {func(t *testing.T, f *kubeconfigFixture) {
+			f.KubeconfigInput.Now = time.Now().Add(370 * 24 * time.Hour)
+			require.NoError(t, f.reconcile())
+			f.KubeconfigInput.Now = time.Now()
+		}, "not yet valid"},
 		"the endpoint changed": {func(_ *testing.T, f *kubeconfigFixture) {
 			f.KubeconfigInput.Cluster.Spec.ControlPlaneEndpoint.Port = 443
 		}, "endpoint changed"},
