@@ -125,7 +125,12 @@ func (c Config) complete(spec *bootstrapv1.KThreesConfigSpec, server bool) {
 // A worker's spec does not show whether the cloud controller is enabled, so the operator assumes that it is not. A wrong guess is
 // harmless, because K3s would set the same value.
 func (c Config) needsKubeletNodeIP(server bool) bool {
-	return !slices.Contains(c.argValues("kubelet-arg", "cloud-provider"), "external") && (!server || c["disable-cloud-controller"] == true)
+	return !c.HasExternalCloudProvider() && (!server || c["disable-cloud-controller"] == true)
+}
+
+// HasExternalCloudProvider reports whether the kubelet taints its Node until a cloud controller manager has initialized it.
+func (c Config) HasExternalCloudProvider() bool {
+	return slices.Contains(c.argValues("kubelet-arg", "cloud-provider"), "external")
 }
 
 // DataDir returns the directory of K3s' state.

@@ -44,7 +44,26 @@ var (
 // CheckSpec returns an error if the providers could not start on the first server of a new cluster.
 func CheckSpec(b *files.Blueprint, hasWorkers bool, p *progress.Printer) error {
 	verdicts := judgeSpec(b.ServerSpec(), b.ServerConfig(), b.ControlPlane.Spec.Version, k3s.EndpointOf(b.Cluster), hasWorkers)
+	verdicts = append(verdicts, judgeCloudProvider(b)...)
 	return Unchanged(announce(p, verdicts))
+}
+
+// judgeCloudProvider finds Nodes that would wait for a cloud controller manager. K3s' own initializes any Node, unless it is disabled.
+func judgeCloudProvider(b *files.Blueprint) []verdict {
+	if b.ServerConfig().Effective("disable-cloud-controller") != "true" {
+		return nil
+	}
+	const cause = "because cloudProvider is external, and this command installs no cloud controller manager"
+	switch {
+	case b.ServerConfig().HasExternalCloudProvider():
+		const noController = "the providers could not start, " + cause + ". Remove agentConfig.cloudProvider, or add that controller's manifest " +
+			"to the control plane's files in %s"
+		v := refuse("", noController, path.Join(b.ServerConfig().DataDir(), addons.ManifestDir))
+		return []verdict{v.unlessPrepared(mayAddSoftware(b.ServerSpec()))}
+	case b.ConfigOf(false).HasExternalCloudProvider():
+		return []verdict{doubt("", "no Pod starts on a worker, "+cause+". Install one, or remove agentConfig.cloudProvider from the workers' template")}
+	}
+	return nil
 }
 
 func judgeSpec(spec *bootstrapv1.KThreesConfigSpec, config k3s.Config, version string, endpoint k3s.Endpoint, hasWorkers bool) (verdicts []verdict) {

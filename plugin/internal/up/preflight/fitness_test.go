@@ -54,6 +54,29 @@ func TestJudgeSpec_RefusesOnlyWhatKeepsTheProvidersFromStarting(t *testing.T) {
 	}
 }
 
+func TestJudgeCloudProvider_SaysThatNothingInstallsTheController(t *testing.T) {
+	t.Parallel()
+	const configSpec, files, external = "  kthreesConfigSpec:\n", "    files:\n", "    agentConfig: {cloudProvider: external}\n"
+	onServers := func(more ...string) []string { return append([]string{configSpec, configSpec + external}, more...) }
+	for name, tc := range map[string]struct {
+		edits []string
+		want  string
+	}{
+		"the flavor":          {},
+		"the servers":         {onServers(), "refusal: the providers could not start, because cloudProvider is external"},
+		"K3s' own controller": {edits: onServers("disableCloudController: true", "disableCloudController: false")},
+		"a manifest":          {onServers(files, files+"    - {path: /var/lib/rancher/k3s/server/manifests/ccm.yaml, content: a}\n"), "warning: unless"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			assertVerdict(t, tc.want, judgeCloudProvider(uptest.FlavorBlueprint(t, nil, tc.edits...)))
+		})
+	}
+	b := uptest.FlavorBlueprint(t, nil)
+	b.WorkerSpec.AgentConfig.CloudProvider = "external"
+	assertVerdict(t, "warning: no Pod starts on a worker", judgeCloudProvider(b))
+}
+
 func TestResources_RefuseOnlyAServerThatCannotHoldTheProviders(t *testing.T) {
 	t.Parallel()
 	const mib = 1 << 10
