@@ -71,7 +71,11 @@ func TestLastError_QuotesNoSecret(t *testing.T) {
 		"recovered": {fatal + `apiserver panic: bad key" stack="goroutine 1 [running]"`, "apiserver panic: bad key"},
 		"panic":     {"panic: cannot open database", "panic: cannot open database"},
 		"klog":      {"F0101 00:00:00.000000    1 hooks.go:204] hook failed", "hook failed"},
-		"long":      {fatal + strings.Repeat("very ", 40) + `long"`, strings.Repeat("very ", 28) + "..."},
+		"long":      {fatal + strings.Repeat("very ", 40) + `long"`, strings.Repeat("very ", 11) + "... " + strings.Repeat("very ", 15) + "long"},
+		"full disk": {
+			fatal + strings.Repeat("failed to start: ", 100) + `mkdir /var/lib/rancher/k3s/data: no space left on device"`,
+			strings.Repeat("failed to start: ", 3) + "... to start: " + strings.Repeat("failed to start: ", 2) + "mkdir ...: no space left on device",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			h.Write(taskhost.Log, "100 "+tc.log+"\n")

@@ -24,6 +24,18 @@ is_public() {
 		! printf '%s\n' "$values" | grep -Fqix -e "$1"
 }
 
+# shorten LENGTH replaces the middle words of a longer line with "...". The end stays, because Go's errors have their cause there.
+shorten() (
+	IFS= read -r line || true
+	if [ "${#line}" -gt "$1" ]; then
+		start=$(printf %s "$line" | head -c $(($1 * 2 / 5)))
+		end=$(printf %s "$line" | tail -c $(($1 * 3 / 5 - 3)))
+		start=${start% *} end=${end#* }
+		line="${start% ...} ... ${end#... }"
+	fi
+	printf %s "$line"
+)
+
 # last_error SINCE prints the last error with which K3s ended since a time in Unix seconds, or nothing. Every word that could be secret
 # is replaced with "...". Errors about a canceled context only follow the error that began the shutdown.
 last_error() (
@@ -36,11 +48,10 @@ last_error() (
 		s/^time="[^"]*" level=error msg="Shutdown request received: "\(.*\)""$/\1/p
 		s/^time="[^"]*" level=fatal msg="\(Error: \)\{0,1\}\(.*\)"$/\2/p
 		s/^F[0-9]\{4\} [^]]*] //p
-		/^panic: /p' | tail -n 1 | sed 's/"\(--[a-z0-9-]*\)"/\1/g'); do
+		/^panic: /p' | tail -n 1 | sed 's/"\(--[a-z0-9-]*\)"/\1/g' | shorten 1000); do
 		bare=${word%[:,.;]}
 		is_public "$bare" || word=...${word#"$bare"}
 		[ "$word ${text##* }" = "... ..." ] || text="$text $word"
-		[ "${#text}" -le "$max_error_length" ] || { text="${text% *} ..." && break; }
 	done
-	printf %s "${text# }"
+	printf %s "${text# }" | shorten "$max_error_length"
 )

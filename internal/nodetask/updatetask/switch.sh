@@ -233,7 +233,7 @@ while current=$(phase); do
 		;;
 	failed)
 		systemctl start --no-block "$unit"
-		finish StartFailed "The host has the files of $next, and systemd keeps restarting it."
+		finish StartFailed "The task has left the files of $next on the host, and systemd restarts K3s until it works."
 		;;
 	*) finish StartFailed "The update's state in $state is damaged." ;;
 	esac

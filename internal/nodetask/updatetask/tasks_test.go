@@ -62,7 +62,8 @@ func testUpdate(t *testing.T, role, shell string) {
 func TestSwitch_KeepsTheDatabaseWithoutTheOptIn(t *testing.T) {
 	t.Parallel()
 	h := newServerWithLaterEtcd(t)
-	want := failed(StartFailedReason, bothExit+"The host has the files of K3s "+nextVersion+", and systemd keeps restarting it."+journalHint)
+	const outcome = "The task has left the files of K3s " + nextVersion + " on the host, and systemd restarts K3s until it works."
+	want := failed(StartFailedReason, bothExit+outcome+journalHint)
 	assert.Equal(t, want, h.apply())
 	assert.Equal(t, []string{nextStart, previousStart, nextStart}, h.starts())
 	assert.Equal(t, newerData, h.Read(taskhost.Database))
