@@ -23,6 +23,7 @@ func checkFile(spec *bootstrapv1.KThreesConfigSpec, m bootdata.Machine) bootdata
 # After an earlier attempt, K3s itself has the ports and the virtual IP.
 [ -z "$(first_service)" ] || exit 0
 exec >"$state/unfit" 2>&1
+has_own_files=true
 ` + Checks(spec, m)
 	switch m.Role {
 	case bootdata.FirstServer:

@@ -37,8 +37,13 @@ require_space() {
 		fail "the disk of $data is nearly full. Free at least 1 GiB and 5 percent of it, or set agentConfig.dataDir"
 }
 
+# is_configured PATTERN [PATH...] searches the settings of this machine. Before its bootstrap, any such files belong to a previous machine.
+is_configured() {
+	[ -n "${has_own_files:-}" ] && grep -Eqrs "$@" /etc/rancher/k3s "$data/agent/etc/kubelet.conf.d"
+}
+
 require_cgroup_v2() {
-	! has_cgroup_v1 || grep -Eqrs 'failCgroupV1"?: *false|fail-cgroupv1=false' /etc/rancher/k3s "$data/agent/etc/kubelet.conf.d" ||
+	! has_cgroup_v1 || is_configured 'failCgroupV1"?: *false|fail-cgroupv1=false' ||
 		fail "the host has cgroup v1, with which K3s does not start from version 1.35 on. Boot it with systemd.unified_cgroup_hierarchy=1," \
 			"or set failCgroupV1 to false in agentConfig.kubeletConfiguration"
 }
@@ -57,7 +62,7 @@ require_free_vxlan_port() {
 
 # The kubelet opens /dev/kmsg, which system containers lack. A unit of the host may create it.
 require_kernel_log() {
-	[ -e /dev/kmsg ] || grep -Eqrs 'kmsg|KubeletInUserNamespace' "$units"/k3s*.d /etc/rancher/k3s "$data/agent/etc/kubelet.conf.d" ||
+	[ -e /dev/kmsg ] || is_configured 'kmsg|KubeletInUserNamespace' "$units"/k3s*.d ||
 		fail "the host has no /dev/kmsg, without which the kubelet does not start. In a system container, run:" \
 			"echo 'L /dev/kmsg - - - - /dev/console' | sudo tee /etc/tmpfiles.d/kmsg.conf && sudo systemd-tmpfiles --create"
 }

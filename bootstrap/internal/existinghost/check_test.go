@@ -140,6 +140,18 @@ func TestChecks_WarnIfTraefikWouldTakeThePortOfAProgram(t *testing.T) {
 	}
 }
 
+// A recovery checks a previous server before it becomes a worker, whose spec does not allow cgroup v1.
+func TestChecks_IgnoreTheSettingsOfAPreviousMachine(t *testing.T) {
+	t.Parallel()
+	h, m := newHost(t), sshMachine()
+	h.Write("/test/cgroup/cpu/tasks", "")
+	h.Mounts = []string{"--ro-bind", h.Path("/test/cgroup"), "/sys/fs/cgroup"}
+	h.Write(dataDir+"/agent/etc/kubelet.conf.d/50.conf", `{"failCgroupV1":false}`)
+	h.Write("/test/checks.sh", "machine=any\n"+settings(m)+hostscript.Common+hostscript.Preflight+Checks(&bootstrapv1.KThreesConfigSpec{}, m))
+	require.Empty(t, h.sh("sh /test/checks.sh >/test/checks.log || true"))
+	assert.Contains(t, h.Read("/test/checks.log"), "has cgroup v1")
+}
+
 // Two commands of "up" can check a host before one of them reserves it.
 func TestChecks_PassWhileADifferentCommandRunsThem(t *testing.T) {
 	t.Parallel()
