@@ -93,7 +93,12 @@ func (c *Env) CompleteTarget(cmd *cobra.Command, args []string, typed string) ([
 
 // CompleteContexts completes the name of a kubeconfig context.
 func (c *Env) CompleteContexts(_ *cobra.Command, _ []string, typed string) ([]string, cobra.ShellCompDirective) {
-	config, err := c.Access.ClientConfig().RawConfig()
+	selected, err := c.Access.ClientConfig()
+	if err != nil {
+		cobra.CompErrorln(err.Error())
+		return nil, cobra.ShellCompDirectiveNoFileComp
+	}
+	config, err := selected.RawConfig()
 	if err != nil {
 		cobra.CompErrorln(err.Error())
 	}

@@ -74,26 +74,30 @@ type Management struct {
 	flags   []string
 }
 
-// ClientConfig returns the kubeconfig that the flags select.
-func (a Access) ClientConfig() clientcmd.ClientConfig {
+// ClientConfig returns the kubeconfig that the flags or $KUBECONFIG select. It returns an error if one of its files is too large.
+func (a Access) ClientConfig() (clientcmd.ClientConfig, error) {
 	rules := clientcmd.NewDefaultClientConfigLoadingRules()
 	rules.ExplicitPath = a.Kubeconfig
+	for _, file := range rules.GetLoadingPrecedence() {
+		// client-go would read a file of any size. A pipe is not checked, because it can be read only once.
+		if info, err := os.Stat(file); err == nil && info.Mode()&os.ModeNamedPipe == 0 {
+			if _, err := input.Read(file, nil, input.MaxManifests); err != nil {
+				return nil, fmt.Errorf("reading the kubeconfig (--kubeconfig, $KUBECONFIG): %w", err)
+			}
+		}
+	}
 	return clientcmd.NewNonInteractiveDeferredLoadingClientConfig(rules, &clientcmd.ConfigOverrides{
 		CurrentContext: a.Context, Context: clientcmdapi.Context{Namespace: a.Namespace},
 		ClusterInfo: clientcmdapi.Cluster{Server: a.Server, TLSServerName: a.ServerName},
-	})
+	}), nil
 }
 
 // Connect returns a client for the management cluster. It sends no request.
 func (a Access) Connect() (*Management, error) {
-	// Reject an oversized kubeconfig here, because client-go would read a file of any size. Skip the check for a pipe, which can
-	// be read only once.
-	if info, err := os.Stat(a.Kubeconfig); err == nil && info.Mode()&os.ModeNamedPipe == 0 {
-		if _, err := input.Read(a.Kubeconfig, nil, input.MaxManifests); err != nil {
-			return nil, fmt.Errorf("reading the kubeconfig (--kubeconfig): %w", err)
-		}
+	config, err := a.ClientConfig()
+	if err != nil {
+		return nil, err
 	}
-	config := a.ClientConfig()
 	restConfig, err := config.ClientConfig()
 	if err != nil {
 		return nil, fmt.Errorf("reading the kubeconfig of the management cluster (--kubeconfig, --kubeconfig-context): %w", err)
