@@ -1,11 +1,13 @@
 package restore
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -42,7 +44,10 @@ func (f *restoreFlags) sourceOf(ctx context.Context, s *target.Scope) (found sou
 	}
 	found = source{Name: f.from, request: f.from}
 	if f.from == controlplanev1.LatestSnapshot {
-		found, err = f.findLatest(ctx, s, known)
+		if found, err = f.findLatest(ctx, s, known); err != nil {
+			// The advice to name a snapshot does not help if no restore is allowed.
+			err = cmp.Or(checkAllowed(ctx, s), err)
+		}
 	} else if recorded := snapshot.Find(known, f.from); recorded != nil {
 		found.Snapshot = *recorded
 	}
@@ -52,6 +57,16 @@ func (f *restoreFlags) sourceOf(ctx context.Context, s *target.Scope) (found sou
 		f.sources[cluster] = found
 	}
 	return found, err
+}
+
+// checkAllowed returns an error if the management cluster forbids a request to restore, as the policy of a cluster that manages itself does.
+func checkAllowed(ctx context.Context, s *target.Scope) error {
+	requested := s.KThrees().DeepCopy()
+	requested.Spec.Restore = controlplanev1.RestoreSpec{Snapshot: controlplanev1.LatestSnapshot, RequestedAt: nextRequest(s, s.Client.Now())}
+	if err := s.Client.Patch(ctx, requested, client.MergeFrom(s.KThrees()), client.DryRunAll); apierrors.IsForbidden(err) {
+		return fmt.Errorf("no snapshot of Cluster %s can be restored: %w", client.ObjectKeyFromObject(s.Cluster), err)
+	}
+	return nil
 }
 
 // findLatest searches the bucket. If this computer cannot, it leaves the search to the operator.
