@@ -3,8 +3,11 @@ package controllers
 import (
 	"context"
 	"errors"
+	"slices"
+	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
@@ -42,6 +45,26 @@ func joinTokenIsSupported(s *scope) *refusal.Error {
 		return nil
 	}
 	return invalid(errors.New("joinToken cannot be PerMachine, because " + cause + ". Remove the field, or set it to Shared"))
+}
+
+// serversRefuseOwnTokens reports whether the KThreesConfig of any server disables bootstrap tokens. Hosted servers have none.
+func (r *Reconciler) serversRefuseOwnTokens(ctx context.Context, cluster *clusterv1.Cluster) (bool, error) {
+	configs, err := r.serverConfigs(ctx, cluster)
+	return slices.ContainsFunc(configs, func(config *bootstrapv1.KThreesConfig) bool { return !k3s.AcceptsBootstrapTokens(&config.Spec) }), err
+}
+
+// checkServersAcceptJoinToken rejects joinToken PerMachine if the worker could not join with its own token.
+func (r *Reconciler) checkServersAcceptJoinToken(ctx context.Context, s *scope) error {
+	if s.config.Spec.JoinToken != bootstrapv1.PerMachineJoinToken {
+		return nil
+	}
+	refused, err := r.serversRefuseOwnTokens(ctx, s.cluster)
+	if err != nil || !refused {
+		return err
+	}
+	// No watch reports the replacement of the servers to a worker.
+	return invalid(errors.New("joinToken cannot be PerMachine, because a server has enable-bootstrap-token-auth=false. " +
+		"Remove the field, set it to Shared, or remove that flag from the control plane")).RetryIn(time.Minute)
 }
 
 // readToken reads the token that the node joins with: the Machine's own token if it has one, and otherwise the cluster's token.

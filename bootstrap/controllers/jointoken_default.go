@@ -2,15 +2,11 @@ package controllers
 
 import (
 	"context"
-	"fmt"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/existinghosts"
-	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
 // recordDefaultJoinToken records on the KThreesConfig whether the worker gets its own token by default, so that the control plane
@@ -38,26 +34,4 @@ func (r *Reconciler) recordDefaultJoinToken(ctx context.Context, s *scope) error
 		delete(s.config.Annotations, bootstrapv1.DefaultJoinTokenAnnotation)
 	}
 	return r.patchMetadata(ctx, s.config, base)
-}
-
-// serversRefuseOwnTokens reports whether the KThreesConfig of any server disables bootstrap tokens. Hosted servers have none.
-func (r *Reconciler) serversRefuseOwnTokens(ctx context.Context, cluster *clusterv1.Cluster) (bool, error) {
-	servers, err := r.listServers(ctx, cluster)
-	if err != nil {
-		return false, err
-	}
-	for i := range servers.Items {
-		name := servers.Items[i].Spec.Bootstrap.ConfigRef.Name
-		if name == "" {
-			continue
-		}
-		config := &bootstrapv1.KThreesConfig{}
-		if err := r.Client.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: name}, config); client.IgnoreNotFound(err) != nil {
-			return false, fmt.Errorf("reading KThreesConfig %s: %w", name, err)
-		}
-		if !k3s.AcceptsBootstrapTokens(&config.Spec) {
-			return true, nil
-		}
-	}
-	return false, nil
 }

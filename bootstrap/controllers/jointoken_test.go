@@ -105,6 +105,12 @@ func TestReconcile_RefusesPerMachineWhereItCannotWork(t *testing.T) {
 			f.update(f.cluster, func() { f.cluster.Spec.ControlPlaneRef.Kind = "OtherControlPlane" })
 			return f.machine("w", "worker", perMachine)
 		},
+		"a server has enable-bootstrap-token-auth=false": func(f *fixture) *bootstrapv1.KThreesConfig {
+			f.machine("s", bootstrapv1.RoleJoin, withSpec(func(s *bootstrapv1.KThreesConfigSpec) {
+				s.ServerConfig.KubeAPIServerArg = []string{"enable-bootstrap-token-auth=false"}
+			}))
+			return f.machine("w", "worker", perMachine)
+		},
 		"the Machine's name is too long": func(f *fixture) *bootstrapv1.KThreesConfig {
 			return f.machine(strings.Repeat("w", 245), "worker", perMachine)
 		},

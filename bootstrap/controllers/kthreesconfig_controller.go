@@ -162,6 +162,9 @@ func (r *Reconciler) generateData(ctx context.Context, s *scope) error {
 	if r.poolIsUnchanged(ctx, s) {
 		return nil
 	}
+	if err := r.checkServersAcceptJoinToken(ctx, s); err != nil {
+		return err
+	}
 	if err := r.recordDefaultJoinToken(ctx, s); err != nil {
 		return err
 	}

@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/collections"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/localvolume"
 )
 
@@ -49,4 +50,27 @@ func (r *Reconciler) listServers(ctx context.Context, cluster *clusterv1.Cluster
 	}
 	servers.Items = slices.DeleteFunc(servers.Items, func(server clusterv1.Machine) bool { return localvolume.IsRetired(&server) })
 	return servers, nil
+}
+
+// serverConfigs returns the KThreesConfigs of the cluster's servers. It omits a server that has none.
+func (r *Reconciler) serverConfigs(ctx context.Context, cluster *clusterv1.Cluster) ([]*bootstrapv1.KThreesConfig, error) {
+	servers, err := r.listServers(ctx, cluster)
+	if err != nil {
+		return nil, err
+	}
+	var configs []*bootstrapv1.KThreesConfig
+	for i := range servers.Items {
+		name := configNameOf(servers.Items[i].Spec.Bootstrap)
+		if name == "" {
+			continue
+		}
+		config := &bootstrapv1.KThreesConfig{}
+		switch err := r.Client.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: name}, config); {
+		case err == nil:
+			configs = append(configs, config)
+		case client.IgnoreNotFound(err) != nil:
+			return nil, fmt.Errorf("reading KThreesConfig %s: %w", name, err)
+		}
+	}
+	return configs, nil
 }

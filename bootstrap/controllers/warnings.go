@@ -85,16 +85,13 @@ func (r *Reconciler) groupSize(ctx context.Context, s *scope) int32 {
 // serverSpec returns the spec of one of the cluster's servers, or else a spec with only the Cluster's network. It returns nil if
 // neither is known. It ignores errors, because the result is used only for warnings.
 func (r *Reconciler) serverSpec(ctx context.Context, s *scope) *bootstrapv1.KThreesConfigSpec {
-	servers, err := r.listServers(ctx, s.cluster)
+	configs, err := r.serverConfigs(ctx, s.cluster)
 	if err != nil {
 		return nil
 	}
-	for i := range servers.Items {
-		config, key := &bootstrapv1.KThreesConfig{}, client.ObjectKey{Namespace: s.cluster.Namespace, Name: configNameOf(servers.Items[i].Spec.Bootstrap)}
-		if r.Client.Get(ctx, key, config) == nil {
-			network, _ := clusternetwork.OfConfig(config)
-			return clusternetwork.Apply(network, &config.Spec)
-		}
+	if len(configs) > 0 {
+		network, _ := clusternetwork.OfConfig(configs[0])
+		return clusternetwork.Apply(network, &configs[0].Spec)
 	}
 	if network := clusternetwork.OfCluster(s.cluster); len(network.ClusterCidr) > 0 {
 		return clusternetwork.Apply(network, &bootstrapv1.KThreesConfigSpec{})
