@@ -36,6 +36,7 @@ type Client struct {
 
 	mutex    sync.Mutex
 	slots    map[string]*slot
+	jumps    map[string]*jump
 	isClosed bool
 }
 
@@ -69,7 +70,7 @@ func New(home string, terminal func() *os.File) (*Client, error) {
 	}
 	c := &Client{
 		binary: binary, home: home, directory: directory, terminal: terminal,
-		logins: make(chan struct{}, maxLogins), prompts: make(chan struct{}, 1), slots: map[string]*slot{},
+		logins: make(chan struct{}, maxLogins), prompts: make(chan struct{}, 1), slots: map[string]*slot{}, jumps: map[string]*jump{},
 	}
 	c.supportedOptions = sync.OnceValue(c.findSupportedOptions)
 	// Unlike an option on the command line, a file also applies to the ssh that ProxyJump starts.
@@ -179,7 +180,7 @@ func (c *Client) masterFor(ctx context.Context, login Login) (*master, error) {
 		return nil, login.needsTouchError()
 	}
 	if promptsAtOnce := needsTouch || (mayPrompt && s.needsUser); !promptsAtOnce {
-		s.master, err = c.start(ctx, login, s.path, nil)
+		s.master, err = c.startSilently(ctx, login, s.path)
 		failed, _ := errors.AsType[*Error](err)
 		s.needsUser = failed != nil && failed.NeedsUser
 		if !s.needsUser || !mayPrompt {

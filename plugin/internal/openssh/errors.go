@@ -18,6 +18,9 @@ type Error struct {
 
 	// NeedsUser is true if a login with prompts may succeed.
 	NeedsUser bool
+
+	// jumpRefusal is ssh's output if the login to a jump host has failed for a reason that a prompt can remove, and otherwise empty.
+	jumpRefusal string
 }
 
 // Error returns the message.
@@ -29,6 +32,7 @@ var (
 
 	networkFailure = regexp.MustCompile(`(?i)connect to host|could not resolve|open failed|timed out|connection reset|stdio forwarding failed`)
 	closedEarly    = regexp.MustCompile(`exchange_identification|Connection closed by UNKNOWN`)
+	refusedByJump  = regexp.MustCompile(`Permission denied \(|Too many authentication failures|Host key verification failed`)
 
 	// noise matches the lines that only follow from an earlier failure.
 	noise = regexp.MustCompile(`^(@+|Connection closed by UNKNOWN.*|Connection to UNKNOWN.*|stdio forwarding failed|Disconnected from .*|Killed by signal.*)$`)
@@ -49,26 +53,31 @@ func (l Login) explain(printed string, timedOut, hasPrompted bool) *Error {
 	}
 	switch {
 	case timedOut:
-		return &Error{infrav1.UnreachableReason, fmt.Sprintf("ssh did not log in within %s%s. %s", batchTimeout, said, advice), true}
+		return &Error{Reason: infrav1.UnreachableReason, Message: fmt.Sprintf("ssh did not log in within %s%s. %s", batchTimeout, said, advice), NeedsUser: true}
 	case refusedByHost.MatchString(printed):
-	case networkFailure.MatchString(printed), closedEarly.MatchString(printed) && !l.UsesJump:
+	case networkFailure.MatchString(printed), closedEarly.MatchString(printed) && l.Jump == "":
 		message := fmt.Sprintf("Failed to connect%s. Check that the host is running, and that this command logs in: %s", said, command)
-		return &Error{infrav1.UnreachableReason, message, false}
+		return &Error{Reason: infrav1.UnreachableReason, Message: message}
 	case closedEarly.MatchString(printed):
-		return &Error{infrav1.UnreachableReason, fmt.Sprintf("The jump host or the ProxyCommand has failed%s. %s", said, advice), true}
+		message := fmt.Sprintf("The jump host or the ProxyCommand has failed%s. %s", said, advice)
+		failed := &Error{Reason: infrav1.UnreachableReason, Message: message, NeedsUser: true}
+		if refusedByJump.MatchString(printed) {
+			failed.jumpRefusal = printed
+		}
+		return failed
 	case strings.Contains(printed, "Host key verification failed"):
-		return &Error{infrav1.HostKeyRejectedReason, fmt.Sprintf("Nothing was sent to %s, because its key is not the known one, or is revoked. "+
-			"If you have changed the host's key, update your known_hosts file", l.Host), false}
+		return &Error{Reason: infrav1.HostKeyRejectedReason, Message: fmt.Sprintf("Nothing was sent to %s, because its key is not the known one, or is revoked. "+
+			"If you have changed the host's key, update your known_hosts file", l.Host)}
 	}
-	return &Error{infrav1.LoginFailedReason, fmt.Sprintf("ssh did not log in as %s%s. %s", l.User, said, advice), true}
+	return &Error{Reason: infrav1.LoginFailedReason, Message: fmt.Sprintf("ssh did not log in as %s%s. %s", l.User, said, advice), NeedsUser: true}
 }
 
 func (l Login) needsTouchError() *Error {
-	return &Error{infrav1.LoginFailedReason, "The login to " + l.Host + " needs a touch of your security key", true}
+	return &Error{Reason: infrav1.LoginFailedReason, Message: "The login to " + l.Host + " needs a touch of your security key", NeedsUser: true}
 }
 
 func (l Login) lostError() *Error {
-	return &Error{infrav1.UnreachableReason, "The connection to " + l.Host + " has ended. Check that the host is running", false}
+	return &Error{Reason: infrav1.UnreachableReason, Message: "The connection to " + l.Host + " has ended. Check that the host is running"}
 }
 
 // lastLines returns the end of ssh's output in parentheses after a space, or "".

@@ -25,8 +25,8 @@ type Login struct {
 	// ConfiguredKeys lists the identity files of the user's configuration. They need not exist.
 	ConfiguredKeys []string
 
-	// UsesJump is true with ProxyJump or ProxyCommand.
-	UsesJump bool
+	// Jump is the first host of ProxyJump, or the ProxyCommand. It is empty for a direct connection.
+	Jump string
 
 	// MayPrompt allows prompts on the terminal, if there is one.
 	MayPrompt bool

@@ -137,7 +137,9 @@ func TestConnect_NamesTheCauseOfAFailure(t *testing.T) {
 			c.write("known", "jump "+c.hostKey.Line)
 			c.configure(tc.config...)
 			login := c.login()
-			login.UsesJump = strings.Contains(strings.Join(tc.config, " "), "ProxyJump")
+			if strings.Contains(strings.Join(tc.config, " "), "ProxyJump") {
+				login.Jump = "jump"
+			}
 			failed := failureOf(t, c.run(c.client(), login))
 			assert.Equal(t, tc.reason, failed.Reason)
 			assert.Equal(t, tc.needsUser, failed.NeedsUser)

@@ -63,7 +63,7 @@ func (o options) generate(ctx context.Context, arguments []string, stdin io.Read
 	warned := o.proxyURL != "" || o.secret != ""
 	for _, h := range hosts {
 		result.Items = append(result.Items, h.object)
-		if h.login.usesJump && !warned {
+		if h.login.jump != "" && !warned {
 			warned = true
 			fmt.Fprintf(o.warnings, "Warning: ssh reaches host %s with ProxyJump or ProxyCommand, which the operator does not use. Unless it can "+
 				"connect directly, run a SOCKS5 or HTTP proxy on the jump host, and add --proxy-url.\n", h.object.Name)

@@ -64,7 +64,7 @@ func (r Resolver) Resolve(ctx context.Context, arguments []string) (resolved []R
 		return nil, err
 	}
 	for _, h := range hosts {
-		if h.login.usesJump && !r.UsesSSH {
+		if h.login.jump != "" && !r.UsesSSH {
 			fmt.Fprintf(r.Warnings, "Warning: ssh reaches host %s with ProxyJump or ProxyCommand, but this command cannot use ssh here, and connects directly. "+
 				"If that fails, run the command on the jump host.\n", h.object.Name)
 		}
@@ -92,7 +92,7 @@ func (r Resolver) Resolve(ctx context.Context, arguments []string) (resolved []R
 func (o options) asksForAddress(h host) bool {
 	address, err := netip.ParseAddr(h.login.hostName)
 	isUsable := err == nil && address.IsGlobalUnicast()
-	return o.resolver != nil && o.resolver.UsesSSH && h.login.usesJump && !isUsable
+	return o.resolver != nil && o.resolver.UsesSSH && h.login.jump != "" && !isUsable
 }
 
 // lookUpAddress leaves a name that this process cannot resolve to ssh, which also uses the system's other sources, such as mDNS.
@@ -130,11 +130,11 @@ func (r Resolver) unknownKeyError(h host) error {
 // useKnownJump applies [Resolver.Destinations] to a host that was given as HOST:PORT.
 func (r Resolver) useKnownJump(ctx context.Context, config *sshConfig, h *host, given string) {
 	known := r.Destinations[given]
-	if known == "" || h.login.usesJump || !r.UsesSSH {
+	if known == "" || h.login.jump != "" || !r.UsesSSH {
 		return
 	}
 	d := parseDestination(h.destination.user, known)
-	if l, err := config.resolve(ctx, d); err == nil && l.usesJump {
+	if l, err := config.resolve(ctx, d); err == nil && l.jump != "" {
 		h.destination, h.login = d, l
 	}
 }
@@ -150,7 +150,7 @@ func (r Resolver) loginOf(d destination, l login) openssh.Login {
 	if !l.isConfigured {
 		return openssh.Login{ConfiguredKeys: r.DefaultKeyFiles()}
 	}
-	return openssh.Login{Host: d.host, Port: d.port, User: l.user, UsesJump: l.usesJump, ConfiguredKeys: r.expand(l.keyFiles)}
+	return openssh.Login{Host: d.host, Port: d.port, User: l.user, Jump: l.jump, ConfiguredKeys: r.expand(l.keyFiles)}
 }
 
 // LoginFor returns the login of ssh to a host of a cluster. configFile has the result of [openssh.Config]. Without an entry in
@@ -167,7 +167,7 @@ func (r Resolver) LoginFor(ctx context.Context, configFile, name, user, hostPort
 		l, err = queryLogin(ctx, configFile, d)
 	}
 	login := r.loginOf(d, l)
-	if !l.usesJump {
+	if l.jump == "" {
 		// The cluster's address is current, and an alias may be gone.
 		login.HostName, login.Port = address.host, address.port
 	}

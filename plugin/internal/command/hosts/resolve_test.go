@@ -59,7 +59,7 @@ func TestResolve_ReportsWhatOnlyALoginCanSettle(t *testing.T) {
 		resolved, err := r.Resolve(t.Context(), []string{argument})
 		require.NoError(t, err, argument)
 		h := resolved[0]
-		assert.Equal(t, want, result{h.Destination, h.Spec.User, h.HasDefaultUser, h.Login.UsesJump, h.NeedsAddress}, argument)
+		assert.Equal(t, want, result{h.Destination, h.Spec.User, h.HasDefaultUser, h.Login.Jump != "", h.NeedsAddress}, argument)
 	}
 }
 

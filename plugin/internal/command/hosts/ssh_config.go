@@ -32,8 +32,8 @@ type login struct {
 	user, hostName, port, keyAlias string
 	knownHostsFiles, keyFiles      []string
 
-	// usesJump is true with ProxyJump or ProxyCommand.
-	usesJump bool
+	// jump is the first host of ProxyJump, or the ProxyCommand. It is empty for a direct connection.
+	jump string
 
 	// hasKeyCommand is true with KnownHostsCommand.
 	hasKeyCommand bool
@@ -126,7 +126,9 @@ func queryLogin(ctx context.Context, file string, d destination) (l login, _ err
 		case "identityfile":
 			l.keyFiles = append(l.keyFiles, value)
 		case "proxyjump", "proxycommand":
-			l.usesJump = l.usesJump || value != "none"
+			if value != "none" {
+				l.jump, _, _ = strings.Cut(value, ",")
+			}
 		case "knownhostscommand":
 			l.hasKeyCommand = true
 		}

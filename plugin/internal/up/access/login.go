@@ -84,7 +84,7 @@ func (c *Client) knownLogin(h *Host, hostPort string) openssh.Login {
 // addUserLogin gives a host either the login of ssh, or the user's keys.
 func (c *Client) addUserLogin(h *Host, settings openssh.Login) {
 	hasNamedKey := c.keys.named != nil
-	if c.ssh == nil || settings.Host == "" || (hasNamedKey && !settings.UsesJump) {
+	if c.ssh == nil || settings.Host == "" || (hasNamedKey && settings.Jump == "") {
 		h.Signers = c.keys.forHost(settings.ConfiguredKeys)
 		return
 	}
@@ -100,7 +100,7 @@ func (c *Client) useSSH(h *Host, settings openssh.Login) {
 }
 
 // IsBehindJump reports whether ssh reaches the host with ProxyJump or ProxyCommand.
-func (h *Host) IsBehindJump() bool { return h.userLogin != nil && h.userLogin.settings.UsesJump }
+func (h *Host) IsBehindJump() bool { return h.userLogin != nil && h.userLogin.settings.Jump != "" }
 
 // SecondLogin returns a copy of the host that a different goroutine may use. The copy never prompts, and the caller disconnects it.
 // Call this method before that goroutine starts, or at least while no operation of the host is running.
