@@ -62,6 +62,7 @@ func TestReal(t *testing.T) {
 	t.Run("up-offline", s.testUpOffline)
 	t.Run("up-previous", s.testUpAfterPreviousRelease)
 	t.Run("up-stall", s.testUpStalls)
+	t.Run("up-clock", s.testUpAfterWrongClock)
 	t.Run("encryption", s.testEncryption)
 	t.Run("k0smotron", s.testK0smotron)
 	t.Run("virtual-ip", s.testVirtualIP)
