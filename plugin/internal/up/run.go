@@ -82,6 +82,9 @@ func (r *run) up(ctx context.Context, manifest io.Writer) error {
 			break
 		}
 	}
+	if r.live != nil {
+		preflight.OfferCARotation(r.live.KThrees(), r.name, r.files.KubeconfigFile(), r.progress)
+	}
 	if done, isResult := r.outcome.(*result); isResult {
 		done.Access = r.access.DescribeAccess()
 	}
