@@ -158,5 +158,5 @@ kubectl delete deployments --all --namespace capi-k3s-bootstrap-system
 until grep -q "delete apiservice" up.out; do kill -0 $! || { cat up.out; exit 1; }; sleep 1; done
 sed -n 's/.*If you do not need that API, run: //p' up.out | head -n 1 | sh -e
 wait $! || true; cat up.out`)
-	assert.Regexp(c.t, "(?s)the APIService v1beta1.metrics.k8s.io is not available.*Reinstalling bootstrap-k3s.*"+clusterIsReady, output)
+	assert.Regexp(c.t, "(?s)APIServices: v1beta1.metrics.k8s.io is not available.*Reinstalling bootstrap-k3s.*"+clusterIsReady, output)
 }

@@ -17,7 +17,6 @@ var apiServiceListKind = schema.GroupVersionKind{Group: "apiregistration.k8s.io"
 // awaitAPIServices waits for the discovery of every API, without which "clusterctl upgrade apply" fails after 15 seconds.
 // "clusterctl init" needs no such wait. It must not have one, because metrics-server may need a worker, which needs the providers.
 func (in Installer) awaitAPIServices(ctx context.Context) error {
-	var named string
 	return in.Progress.Await(ctx, in.Name, "Waiting for the APIServices", func() error {
 		list := &unstructured.UnstructuredList{}
 		list.SetGroupVersionKind(apiServiceListKind)
@@ -25,15 +24,8 @@ func (in Installer) awaitAPIServices(ctx context.Context) error {
 			return err
 		}
 		for i := range list.Items {
-			api := &list.Items[i]
-			switch err := in.checkAPIService(api); {
-			case err == nil:
-			case api.GetName() == named:
+			if err := in.checkAPIService(&list.Items[i]); err != nil {
 				return err
-			default:
-				// The name is printed at once, and the advice only if the wait lasts.
-				named = api.GetName()
-				return progress.PendingError(named)
 			}
 		}
 		return nil
@@ -49,7 +41,7 @@ func (in Installer) checkAPIService(api *unstructured.Unstructured) error {
 	if err != nil || isBuiltIn || isAvailable {
 		return err
 	}
-	const unavailable = "the APIService %s is not available. Check the Pods of Service %s/%s with: %s. If you do not need that API, run: %s"
-	return fmt.Errorf(unavailable, api.GetName(), namespace, service,
+	advice := fmt.Sprintf("check the Pods of Service %s/%s with: %s. If you do not need that API, run: %s", namespace, service,
 		in.Client.Kubectl("describe", "pods", "--namespace", namespace), in.Client.Kubectl("delete", "apiservice", api.GetName()))
+	return &progress.DelayError{Reason: api.GetName() + " is not available", Cause: advice}
 }
