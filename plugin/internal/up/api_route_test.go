@@ -123,6 +123,11 @@ func TestUp_CreatesBacksUpAndRemovesAClusterBehindAJumpHost(t *testing.T) {
 	assert.Contains(t, string(kubeconfig), "server: https://"+routedEndpoint)
 
 	assert.Contains(t, s.up("", noTerminal), "enough to recover it")
+	// Without the key for the backups, the route comes from lab.authorizations.
+	fromCron := &run{}
+	s.useRoute(&fromCron.session, noTerminal)
+	printed, err = s.runCommand(fromCron.command, target.Access{}, "--recipient", s.recipient())
+	require.NoError(t, err, printed)
 	// Messages suggest this form, which has no alias.
 	assert.Contains(t, s.up("--dry-run --servers pi1=root@192.0.2.11", noTerminal), "Checked")
 

@@ -42,12 +42,16 @@ func (s *site) runCommand(command func(*cli.Env) *cobra.Command, access target.A
 	return output.String(), err
 }
 
-func (s *site) upWithPublicKey(arguments ...string) (string, error) {
+func (s *site) recipient() string {
 	key, err := os.ReadFile(s.path("key.txt"))
 	require.NoError(s.t, err)
 	identity, err := age.ParseHybridIdentity(string(key))
 	require.NoError(s.t, err)
-	return s.runCommand(s.upCommand(), target.Access{}, append(arguments, "--recipient", identity.Recipient().String())...)
+	return identity.Recipient().String()
+}
+
+func (s *site) upWithPublicKey(arguments ...string) (string, error) {
+	return s.runCommand(s.upCommand(), target.Access{}, append(arguments, "--recipient", s.recipient())...)
 }
 
 func TestUp_BacksUpWithOnlyAPublicKey(t *testing.T) {

@@ -106,7 +106,7 @@ func releasedSite(t *testing.T, version, state string) *site {
 	s.hosts[0].Write("/test/bin/k3s", k3sStandIn)
 	require.NoError(t, os.Chmod(s.hosts[0].Path("/test/bin/k3s"), 0o755))
 	// The release's stand-in for the installer did not write the files of a first start.
-	s.hosts[0].Run("sh", "-c", writeToken)
+	s.hosts[0].Run("sh", "-c", "mkdir -p "+taskhost.DataDir+"/server; "+writeToken)
 	return s
 }
 
