@@ -281,7 +281,15 @@ func (a *assessor) findMachineFor(unused *infrav1.KThreesSSHHost) (cause string)
 			return ""
 		}
 	}
+	if slices.ContainsFunc(a.Machines, needsHost) {
+		return ""
+	}
 	return "No Machine has that host, and no server can be replaced without a loss. Add a Machine that uses pool " + unused.Spec.Pool
+}
+
+// needsHost reports whether a Machine may still claim a host.
+func needsHost(machine clusterv1.Machine) bool {
+	return SurviveRestore(&machine) && machine.Spec.ProviderID == "" && machine.DeletionTimestamp.IsZero()
 }
 
 func (s *Survey) servers() (servers []*clusterv1.Machine) {

@@ -99,6 +99,12 @@ func TestAssess_ClassifiesAVolumeWithoutANode(t *testing.T) {
 			keepOnB(s)
 			s.Volumes = append(s.Volumes, Placement{Volume: Volume{Name: "pvc-2", Node: "a-111111"}, Path: "/new", Pinned: true})
 		}, "away"},
+		"a host of the workers, and a new worker": {func(s *Survey) {
+			keepOnB(s)
+			s.Hosts[1].Spec.Pool = "workers"
+			s.Machines = append(s.Machines, clusterv1.Machine{Name: "w"})
+			s.Machines[1].Spec.InfrastructureRef.Kind = infrav1.MachineKind
+		}, "waiting"},
 		"a spare, and a server that is the endpoint": {func(s *Survey) {
 			keepOnB(s)
 			s.Cluster.Spec.ControlPlaneEndpoint.Host = "192.0.2.1"
