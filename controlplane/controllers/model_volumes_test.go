@@ -18,6 +18,7 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/volumehold"
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/localvolume"
 	"github.com/capk3s/capk3s/internal/nodetask"
 )
@@ -56,6 +57,7 @@ const (
 	outdatedServerProbedInRestart situation = "an outdated server that has worked is probed while K3s stops"
 	settledBesideHeldDisk         situation = "the cluster matches its spec while the disk of a deleted server is kept"
 	restoreAwaitsConsent          situation = "a restore waits for the consent to delete volumes"
+	keptThroughRestore            situation = "an existing host keeps its volume through a restore"
 	releasedByRecord              situation = "a Machine without volumes is released during an outage"
 	lostInstanceReleased          situation = "a lost instance with a volume is released without consent"
 )
@@ -275,9 +277,15 @@ func (s *modelServer) lacksConsent() bool {
 	return s.volume != nil && s.lostAt.IsZero() && !localvolume.HasConsent(s.machine)
 }
 
+// hostKeepsVolumes reports whether the cleanup of a server's existing host would leave its volumes in place.
+func (m *model) hostKeepsVolumes(s *modelServer) bool {
+	return m.onExistingHosts() && metav1.HasAnnotation(s.machine.ObjectMeta, infrav1.KeepVolumesAnnotation)
+}
+
 // checkVolumeKept checks the deletion of an infrastructure machine.
 func (m *model) checkVolumeKept(s *modelServer) {
-	if s.lacksConsent() {
+	m.noteIf(s.lacksConsent() && m.hostKeepsVolumes(s), keptThroughRestore)
+	if s.lacksConsent() && !m.hostKeepsVolumes(s) {
 		m.fail(volumesErased)
 	}
 }
@@ -292,7 +300,8 @@ func (m *model) checkConsent(deleted *modelServer) {
 
 // checkConsentToRestore checks the deletion of a previous server whose volume was recorded when the restore began.
 func (m *model) checkConsentToRestore(deleted *modelServer) {
-	if deleted.lacksConsent() && m.record().Time.Sub(deleted.volume.bound) > 0 && localvolume.Recorded(deleted.machine) != "" {
+	erases := deleted.lacksConsent() && !m.hostKeepsVolumes(deleted)
+	if erases && m.record().Time.Sub(deleted.volume.bound) > 0 && localvolume.Recorded(deleted.machine) != "" {
 		m.fail(volumeServerRestored)
 	}
 }
