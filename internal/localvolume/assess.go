@@ -83,14 +83,20 @@ func (s *Survey) keepers() map[string][]*infrav1.KThreesSSHHost {
 	return kept
 }
 
-// stranded returns the names of the volumes whose Node no longer exists. The Node of an existing Machine can still register again.
+// stranded returns the names of the volumes whose Node no longer exists. The Node of an existing Machine can still register again,
+// unless a restore has discarded that Machine.
 func (s *Survey) stranded() sets.Set[string] {
 	nodes, names := sets.New[string](), sets.New[string]()
 	for i := range s.Machines {
-		nodes.Insert(s.Machines[i].Status.NodeRef.Name)
+		if machine := &s.Machines[i]; !StayOnHost(machine) {
+			nodes.Insert(machine.Status.NodeRef.Name)
+		}
 	}
 	for i := range s.Nodes {
-		nodes.Insert(s.Nodes[i].Name, s.Nodes[i].Labels[corev1.LabelHostname])
+		// K3s keeps the deleted Node of a server for another minute.
+		if node := &s.Nodes[i]; node.DeletionTimestamp.IsZero() {
+			nodes.Insert(node.Name, node.Labels[corev1.LabelHostname])
+		}
 	}
 	for _, p := range s.Volumes {
 		if p.Pinned && !nodes.Has(p.Node) {

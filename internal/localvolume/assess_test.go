@@ -77,6 +77,17 @@ func TestAssess_ClassifiesAVolumeWithoutANode(t *testing.T) {
 		"during a cleanup": {func(s *Survey) { release(s, claim.KeepVolumes, "c") }, "waiting"},
 		"a dead host":      {func(s *Survey) { release(s, claim.KeepVolumes, "c"); quarantine(&s.Hosts[1]) }, "away"},
 		"a dead stranger":  {func(s *Survey) { release(s, claim.KeepVolumes, "other"); quarantine(&s.Hosts[1]) }, "lost"},
+		"with a deleted Node": {func(s *Survey) {
+			keepOnA(s)
+			s.Nodes = append(s.Nodes, corev1.Node{Name: "renamed-000000", DeletionTimestamp: new(metav1.Now())})
+		}, moves},
+		"with a discarded Machine": {func(s *Survey) {
+			discarded := clusterv1.Machine{Name: "previous", Annotations: map[string]string{infrav1.KeepVolumesAnnotation: ""}}
+			discarded.Spec.InfrastructureRef.Kind = infrav1.MachineKind
+			discarded.Status.NodeRef.Name = "renamed-000000"
+			s.Machines = append(s.Machines, discarded)
+			release(s, claim.KeepVolumes, "c")
+		}, "waiting"},
 		"its own dead host": {func(s *Survey) {
 			s.Volumes[0].Node = "b-000000"
 			quarantine(&s.Hosts[1])

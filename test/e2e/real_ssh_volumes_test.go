@@ -46,6 +46,7 @@ func (s *dockerSuite) testRestoreKeepsVolumes(t *testing.T) {
 		if available == nil || available.Reason != controlplanev1.UnusedDirectoriesReason {
 			return fmt.Errorf("the condition is %+v", available)
 		}
+		assert.Equal(t, infrav1.HostClaimed, getNamed(c.cluster, "pi1", &infrav1.KThreesSSHHost{}).Status.State, "the volume has no Node yet")
 		assert.Regexp(t, `^\* Host pi1 keeps the directory "[^"]*_default_pi1"[^\n]*$`, available.Message)
 		return nil
 	})
