@@ -93,7 +93,7 @@ var situations = []situation{
 	placedAmongUnevenDomains, removedAmongUnevenDomains,
 	replacedAfterRestore, revertedAfterRestore, voterWithoutNode, restoreOverHeldServers, restoreWaitsForHeldServer,
 	failureBeforeNodeShowsIt, staleNodesOfCutOffServer, heldHostUnreachable, outdatedServerProbedInRestart,
-	settledBesideHeldDisk, restoreAwaitsConsent, keptThroughRestore, releasedByRecord, lostInstanceReleased,
+	settledBesideHeldDisk, restoreAwaitsConsent, releasedByRecord, lostInstanceReleased,
 }
 
 // TestDecide_KeepsSimulatedClustersAlive injects random faults into simulated clusters; [parseSeeds] lists the environment

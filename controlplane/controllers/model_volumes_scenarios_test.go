@@ -224,6 +224,18 @@ func TestSimulate_RestoresBesideARetiredServer(t *testing.T) {
 	assert.True(t, retired.isRetired() && retired.stopsAt.IsZero())
 }
 
+func TestSimulate_RestoresOnExistingHostsWithoutConsent(t *testing.T) {
+	c := startWithVolumes(t, existingHosts, func(*model) {})
+	c.pause(oldServerAge)
+	for _, s := range c.servers {
+		s.switchedOff = true
+	}
+	c.pause(5 * time.Minute)
+	c.restoreSnapshot()
+	c.await("the deletion of a previous server", func() bool { return c.reached[keptThroughRestore] })
+	require.Empty(t, c.broken, c.report(1))
+}
+
 func TestSimulate_InitializesAgainBesideARetiredServer(t *testing.T) {
 	for name, consents := range map[string]bool{"with consent": true, "without consent": false} {
 		t.Run(name, func(t *testing.T) {
