@@ -3,11 +3,15 @@
 package e2e
 
 import (
+	"encoding/base64"
 	"fmt"
+	"io"
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
+	"filippo.io/age"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -22,11 +26,26 @@ func (c *dockerCluster) saveMisdated(server, prefix string, count int) {
 	c.runOn(server, fmt.Sprintf(`cd %s; newest=$(ls -t | head -n 1); for n in $(seq %d); do cp "$newest" %s-ahead-400000000$n; done`, snapshotDir, count, prefix))
 }
 
-// withAge returns a shell command that puts age and age-keygen into the PATH.
-func withAge(t *testing.T) string {
+// withKeygen returns a shell command that puts age-keygen into the PATH.
+func withKeygen(t *testing.T) string {
 	t.Helper()
-	age, keygen := programs.Build(t, "age", "filippo.io/age/cmd/age"), programs.Build(t, "age-keygen", "filippo.io/age/cmd/age-keygen")
-	return "PATH=" + filepath.Dir(age) + ":" + filepath.Dir(keygen) + ":$PATH\n"
+	return "PATH=" + filepath.Dir(programs.Build(t, "age-keygen", "filippo.io/age/cmd/age-keygen")) + ":$PATH\n"
+}
+
+// decryptSnapshot returns a file with the content of the user's only snapshot. It uses the library of the program age, whose other
+// dependencies this module lacks.
+func (c *dockerCluster) decryptSnapshot() string {
+	c.t.Helper()
+	run := func(command string) string { return c.user.Run(c.t.(*testing.T), command) }
+	identities, err := age.ParseIdentities(strings.NewReader(run("cat key.txt")))
+	require.NoError(c.t, err)
+	plain, err := age.Decrypt(base64.NewDecoder(base64.StdEncoding, strings.NewReader(run("base64 backups/*.age.snapshot"))), identities...)
+	require.NoError(c.t, err)
+	content, err := io.ReadAll(plain)
+	require.NoError(c.t, err)
+	file := filepath.Join(c.t.TempDir(), "snapshot")
+	require.NoError(c.t, os.WriteFile(file, content, 0o600))
+	return file
 }
 
 // testBackup follows docs/backup.md for a cluster without a bucket, which loses its only server.
@@ -36,7 +55,7 @@ func (s *dockerSuite) testBackup(t *testing.T) {
 	t.Cleanup(store.Stop)
 	c, want := s.prepare(t, "backup"), clusterSpec{Servers: 1, Version: s.current}
 	c.applyTemplate("docker", want)
-	path, schedule := withAge(t), readSection(t, "backup.md", "Schedule backups").sh
+	path, schedule := withKeygen(t), readSection(t, "backup.md", "Schedule backups").sh
 	c.awaitSpec(want)
 	kept := c.keepsakes().secrets
 
@@ -53,9 +72,10 @@ func (s *dockerSuite) testBackup(t *testing.T) {
 	})
 	c.scenario(t, "the file is restored through a bucket", func() {
 		steps := readSection(c.t, "backup.md", "Restore a snapshot file").sh
-		// Only the private CA of the test's bucket is not in the manual.
-		output := c.runAsUser(path+saveAs("bucket-ca.crt", string(store.CA))+"ACCESS_KEY="+store.AccessKey+" SECRET_KEY="+store.SecretKey+"\n"+strings.Join(steps, ""),
-			"my-cluster.age.snapshot", "backups/*.age.snapshot", "s3.example.com", store.Endpoint, "BUCKET=snapshots", "BUCKET="+environment.S3Bucket,
+		// The test's bucket has a private CA.
+		output := c.runAsUser(saveAs("bucket-ca.crt", string(store.CA))+"ACCESS_KEY="+store.AccessKey+" SECRET_KEY="+store.SecretKey+"\n"+strings.Join(steps, ""),
+			"age --decrypt --identity key.txt my-cluster.age.snapshot", "cat "+c.decryptSnapshot(),
+			"s3.example.com", store.Endpoint, "BUCKET=snapshots", "BUCKET="+environment.S3Bucket,
 			"| curl ", "| curl --cacert bucket-ca.crt --noproxy '*' ", "generic my-cluster-s3 ", "generic "+c.name+"-s3 --from-file=etcd-s3-endpoint-ca=bucket-ca.crt ",
 			"k3s restore ", "k3s restore --yes --timeout "+patience.String()+" ")
 		c.t.Log(output)
@@ -78,7 +98,7 @@ func (s *dockerSuite) testBackup(t *testing.T) {
 
 // testUpBackup backs up a cluster from "up" without a key for decryption, and rotates its keys in its directory.
 func (s *dockerSuite) testUpBackup(t *testing.T) {
-	c, path := s.prepareUp(t, 1), withAge(t)
+	c, path := s.prepareUp(t, 1), withKeygen(t)
 	c.version = s.current
 	const up = "clusterctl k3s up lab --servers pi1"
 	c.writeManifest(up, "", "")
