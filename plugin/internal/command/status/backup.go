@@ -14,6 +14,7 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/backuprecord"
 	"github.com/capk3s/capk3s/internal/snapshot"
+	"github.com/capk3s/capk3s/internal/snapshotbucket"
 	"github.com/capk3s/capk3s/plugin/internal/output"
 	"github.com/capk3s/capk3s/plugin/internal/target"
 )
@@ -75,7 +76,8 @@ func readBackup(ctx context.Context, s *target.Scope) *backupStatus {
 
 func judgeBackup(f backupFacts) *backupStatus {
 	b := &backupStatus{KeysSavedAt: f.record.KeysSavedAt, DataSavedAt: f.record.DataSavedAt, separateData: f.separateData}
-	if inBucket := snapshot.Find(f.snapshots, controlplanev1.LatestSnapshot); inBucket != nil && inBucket.Created.After(b.DataSavedAt.Time) {
+	inBucket := snapshot.Find(f.snapshots, controlplanev1.LatestSnapshot)
+	if inBucket != nil && inBucket.Created.After(b.DataSavedAt.Time) && !snapshotbucket.IsMisdated(inBucket.Created.Time, time.Now()) {
 		b.DataSavedAt = inBucket.Created
 	}
 	if f.current != nil && !b.KeysSavedAt.IsZero() {
