@@ -177,6 +177,9 @@ func hostNamedBy(p Placement, hosts []*infrav1.KThreesSSHHost) *infrav1.KThreesS
 // followPlaced finishes the move of a volume that has a Node.
 func (a *assessor) followPlaced(p Placement) {
 	a.needed.Insert(p.Node)
+	if p.Emptied {
+		a.Lost = append(a.Lost, emptied(p))
+	}
 	if p.Recreated {
 		a.Steps.Recreated = append(a.Steps.Recreated, p.Name)
 		a.Waiting = append(a.Waiting, waiting(p, "the new PersistentVolume to be bound"))
@@ -281,7 +284,9 @@ func (a *assessor) findMachineFor(unused *infrav1.KThreesSSHHost) (cause string)
 			continue
 		}
 		isEndpoint := existinghosts.HasAddress(host, a.Cluster.Spec.ControlPlaneEndpoint.Host)
-		if node != "" && !a.needed.Has(node) && !isEndpoint {
+		// The successor would prefer a host that keeps directories, and could take this one again.
+		isPreferred := existinghosts.KeepsVolumesFor(host, a.Cluster.Name)
+		if node != "" && !a.needed.Has(node) && !isEndpoint && !isPreferred {
 			a.Steps.Yielding = server.Name
 			a.Steps.YieldsTo = unused.Name
 			return ""

@@ -116,6 +116,11 @@ func TestAssess_ClassifiesAVolumeWithoutANode(t *testing.T) {
 			s.Machines = append(s.Machines, clusterv1.Machine{Name: "w"})
 			s.Machines[1].Spec.InfrastructureRef.Kind = infrav1.MachineKind
 		}, "waiting"},
+		"a spare, and a server whose host its successor would take again": {func(s *Survey) {
+			keepOnB(s)
+			read(&s.Hosts[0], infrav1.HostClaimed, "/storage/other")
+			s.Volumes = append(s.Volumes, Placement{Volume: Volume{Name: "pvc-2"}, Path: "/storage/other"})
+		}, "away"},
 		"a spare, and a server that is the endpoint": {func(s *Survey) {
 			keepOnB(s)
 			s.Cluster.Spec.ControlPlaneEndpoint.Host = "192.0.2.1"
@@ -171,11 +176,20 @@ func TestAssess_KeepsTheYieldingServerOnlyWhileItsSuccessorExists(t *testing.T) 
 
 func TestPlacementOf_IgnoresNamesThatAdviceCannotQuote(t *testing.T) {
 	for name, valid := range map[string]bool{"orders": true, "orders; reboot": false} {
-		_, isLocal := placementOf(&corev1.PersistentVolume{Name: "pvc-1", Annotations: map[string]string{NodeAnnotation: "n"}, Spec: corev1.PersistentVolumeSpec{
+		_, isLocal := PlacementOf(&corev1.PersistentVolume{Name: "pvc-1", Annotations: map[string]string{NodeAnnotation: "n"}, Spec: corev1.PersistentVolumeSpec{
 			Local:        &corev1.LocalVolumeSource{Path: ordersPath},
 			ClaimRef:     &corev1.ObjectReference{Namespace: "shop", Name: name},
 			NodeAffinity: &corev1.VolumeNodeAffinity{Required: &corev1.NodeSelector{}},
 		}})
 		assert.Equal(t, valid, isLocal, name)
 	}
+}
+
+func TestAssess_ReportsAnEmptiedVolumeAsLost(t *testing.T) {
+	s := restored()
+	s.Volumes[0].Node = "a-111111"
+	s.Volumes[0].Emptied = true
+	lost := s.Assess().Lost
+	require.Len(t, lost, 1)
+	assert.Regexp(t, "claim shop/orders is lost.*kubectl annotate persistentvolume pvc-1 "+controlplanev1.VolumeEmptiedAnnotation+"-$", lost[0].Message)
 }

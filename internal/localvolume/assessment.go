@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 )
 
@@ -17,7 +18,7 @@ type Assessment struct {
 	// Away lists the volumes that are, or may be, on a host that the cluster cannot use now. They need the user's help.
 	Away []Finding
 
-	// Lost lists the volumes whose Node no longer exists, and that no host keeps.
+	// Lost lists the volumes whose Node no longer exists, and that no host keeps, and those that a recovery has found empty.
 	Lost []Finding
 
 	// Unused lists the kept directories that belong to no PersistentVolume, usually because they are newer than the snapshot.
@@ -110,6 +111,12 @@ func lost(p Placement) Finding {
 	}
 	return Finding{p.Volume, fmt.Sprintf("The %s is lost, because its Node %s no longer exists, and no host keeps the directory %q. "+
 		"If you have a copy of its files, see %s. To %s", subject(p.Volume), p.Node, p.Path, runbook, action)}
+}
+
+func emptied(p Placement) Finding {
+	return Finding{p.Volume, fmt.Sprintf("The %s is lost, because its directory was deleted after the snapshot. Its Pod starts with an empty one. "+
+		"If you have a copy of its files, see %s. To end this report, run this in the workload cluster: kubectl annotate persistentvolume %s %s-",
+		subject(p.Volume), runbook, p.Name, controlplanev1.VolumeEmptiedAnnotation)}
 }
 
 func unused(host *infrav1.KThreesSSHHost, path string) Directory {

@@ -43,12 +43,16 @@ type Placement struct {
 
 	// Recreated is true while the volume has [controlplanev1.ReclaimPolicyAnnotation].
 	Recreated bool
+
+	// Emptied is true if the volume has [controlplanev1.VolumeEmptiedAnnotation].
+	Emptied bool
 }
 
-// placementOf returns false unless the volume is local, and has valid names. Advice quotes those names in commands.
-func placementOf(volume *corev1.PersistentVolume) (Placement, bool) {
+// PlacementOf returns false unless the volume is local, and has valid names. Advice quotes those names in commands.
+func PlacementOf(volume *corev1.PersistentVolume) (Placement, bool) {
 	local, isLocal := Of(volume)
 	p := Placement{Volume: local, Recreated: metav1.HasAnnotation(volume.ObjectMeta, controlplanev1.ReclaimPolicyAnnotation)}
+	p.Emptied = metav1.HasAnnotation(volume.ObjectMeta, controlplanev1.VolumeEmptiedAnnotation)
 	if source := volume.Spec.Local; source != nil {
 		p.Path = source.Path
 	} else if source := volume.Spec.HostPath; source != nil {
@@ -157,7 +161,7 @@ func (s *Survey) ReadWorkload(ctx context.Context, workload client.Reader) error
 func (s *Survey) addVolumes(ctx context.Context, workload client.Reader) error {
 	var listed []Placement
 	err := isolation.EachItem(ctx, workload, Kind, volumesPerPage, func(item *volumeFields) error {
-		if placement, isLocal := placementOf(item.volume()); isLocal {
+		if placement, isLocal := PlacementOf(item.volume()); isLocal {
 			listed = append(listed, placement)
 		}
 		return nil
@@ -181,7 +185,7 @@ func (s *Survey) readMoveRecord(ctx context.Context, workload client.Reader) err
 	}
 	s.Moving = &Placement{}
 	if fields := (&volumeFields{}); json.Unmarshal(record.Data[MoveRecordKey], fields) == nil {
-		if placement, isLocal := placementOf(fields.volume()); isLocal {
+		if placement, isLocal := PlacementOf(fields.volume()); isLocal {
 			s.Moving = &placement
 		}
 	}

@@ -54,6 +54,7 @@ func TestReal(t *testing.T) {
 	t.Run("up-backup", s.testUpBackup)
 	t.Run("up-namespace", s.testUpNamespace)
 	t.Run("up-three", s.testUpOnThreeHosts)
+	t.Run("up-volumes", s.testUpKeepsVolumes)
 	t.Run("up-runbooks", s.testUpRunbooks)
 	t.Run("up-dead-host", s.testUpWithDeadHost)
 	t.Run("up-networks", s.testUpBehindJumpHostAndFirewalls)

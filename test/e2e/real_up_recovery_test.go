@@ -67,7 +67,7 @@ func (c *upCluster) testCanceledRecovery(want clusterSpec) {
 	c.runOn("host-1", "truncate --size=-1 /var/lib/cluster-api-k3s-up/snapshot-*")
 	c.interrupt(recovery, "The restore failed")
 	assert.NotContains(c.t, c.run("cat up.log"), "k3s down")
-	c.runOn("host-1", "test ! -e "+volume)
+	c.runOn("host-1", "test -e "+volume+" && test -d /var/lib/rancher/k3s/.capk3s-previous/server")
 	// The cancellation meets a running restore.
 	c.runOn("host-1", `until pkill -STOP -f '^k3s server'; do sleep 0.1; done`)
 

@@ -242,7 +242,7 @@ until kubectl --kubeconfig lab.kubeconfig get namespace capi-k3s-bootstrap-syste
 
 		const recovery = up + " --workers pi2 --snapshot snapshot"
 		assert.Contains(c.t, c.run("! "+up), "K3s is stopped on pi1")
-		assert.Contains(c.t, c.run("! "+recovery), "may be newer than the snapshot, including their volumes: pi1.")
+		assert.Contains(c.t, c.run("! "+recovery), "may be newer than the snapshot: pi1.")
 		c.interrupt(recovery+" --erase-hosts",
 			"Wrote the cluster", "Stopping K3s", "Setting the previous", "Removing the previous", "Installing K3s", "Deleting the stale",
 			"Starting K3s", "Handing the cluster over", "Erasing the previous")

@@ -105,6 +105,10 @@ const (
 	// ReclaimPolicyAnnotation on a PersistentVolume records its reclaim policy while the operator recreates it for a new Node.
 	ReclaimPolicyAnnotation = "controlplane.cluster.x-k8s.io/k3s-reclaim-policy"
 
+	// VolumeEmptiedAnnotation marks a PersistentVolume whose directory was deleted between a snapshot and its recovery. The volume is
+	// reported as lost until the user removes the annotation.
+	VolumeEmptiedAnnotation = "controlplane.cluster.x-k8s.io/k3s-volume-emptied"
+
 	// RetiredAnnotation marks a deleted server that has left the control plane, and remains only for its local volumes. It counts as
 	// no replica.
 	RetiredAnnotation = "controlplane.cluster.x-k8s.io/k3s-retired"

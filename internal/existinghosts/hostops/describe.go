@@ -6,6 +6,8 @@ import (
 	_ "embed" // For the script.
 	"encoding/base64"
 	"slices"
+
+	"github.com/capk3s/capk3s/internal/hostreport"
 )
 
 //go:embed describe.sh
@@ -29,9 +31,6 @@ type Description struct {
 
 	// Attempts lists the claims of restored servers, until their recovery can no longer be canceled.
 	Attempts []string
-
-	// GivenUp is the claim of a server that a recovery has replaced, or empty.
-	GivenUp string
 }
 
 var architectures = map[string]string{"x86_64": "amd64", "aarch64": "arm64", "armv7l": "arm", "armv8l": "arm"}
@@ -39,6 +38,10 @@ var architectures = map[string]string{"x86_64": "amd64", "aarch64": "arm64", "ar
 // Describe changes nothing. recoveryDropIn is the path of the file that only the first server of a recovery has.
 func (s Shell) Describe(ctx context.Context, recoveryDropIn string) (Description, error) {
 	reported, err := s.call(ctx, describeFunctions, "describe", recoveryDropIn)
+	return descriptionOf(reported), err
+}
+
+func descriptionOf(reported hostreport.Entries) Description {
 	machine := reported.Last("architecture")
 	found := Description{
 		Architecture:  cmp.Or(architectures[machine], machine),
@@ -50,13 +53,12 @@ func (s Shell) Describe(ctx context.Context, recoveryDropIn string) (Description
 		IsSetAside:    reported.Has("moved"),
 		PreviousClaim: reported.Last("previous"),
 		Attempts:      slices.DeleteFunc(reported["attempt"], func(id string) bool { return id == "" }),
-		GivenUp:       reported.Last("given-up"),
 	}
 	for _, encoded := range reported["ca"] {
 		bundle, _ := base64.StdEncoding.DecodeString(encoded) // A damaged file matches no cluster.
 		found.ServerCA = append(found.ServerCA, bundle...)
 	}
-	return found, err
+	return found
 }
 
 // Diagnosis is the state of a server, as the server itself sees it.

@@ -13,7 +13,6 @@ describe() {
 	! ls "$own"/images/*.tar.gz >/dev/null 2>&1 || report image
 	[ ! -e "$own/previous" ] || report previous "$(cat "$own/previous/machine" 2>/dev/null)"
 	[ ! -e "$own/previous/moved" ] || [ -e "$own/previous/restoring" ] || report moved
-	[ ! -e "$own/given-up" ] || report given-up "$(cat "$own/given-up")"
 	[ ! -e "$own/attempts" ] || report_each attempt <"$own/attempts"
 	# The first server of a recovery by v0.9.0 has only the drop-in file.
 	[ ! -e "$1" ] || [ -e "$own/attempts" ] || report attempt "$(head -n 1 "$state/machine")"

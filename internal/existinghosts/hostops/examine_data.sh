@@ -1,8 +1,8 @@
 # These functions examine the data directory of a server whose API is silent. They change nothing.
 
-# recorded_mounts prints the mount points that the host had before its claim, and those in /etc/fstab.
+# recorded_mounts prints the mount points that the host had before its claim or that of a server that is set aside, and those in /etc/fstab.
 recorded_mounts() {
-	cat "$state/mounts" || true
+	cat "$state/mounts" "$previous"/copies/*/content/mounts || true
 	awk '$1 !~ /^#/ { sub("/$", "", $2); print $2 }' /etc/fstab || true
 } 2>/dev/null
 

@@ -82,6 +82,11 @@ claim() {
 	commit_claim
 }
 
+# store_cleanup BASE64 replaces the script that messages name. That of an earlier release would erase the data that the host keeps.
+store_cleanup() {
+	{ printf %s "$1" | base64 -d >"$state/cleanup.sh.new" && sync && mv "$state/cleanup.sh.new" "$state/cleanup.sh"; } || rm -f "$state/cleanup.sh"
+}
+
 # watch_job NAME selects the job to report.
 watch_job() {
 	job=$jobs.$1
@@ -98,6 +103,7 @@ start_bootstrap() {
 start_job() {
 	watch_job "$1"
 	has_claim && ! is_running || return 0
+	[ "$1" != cleanup ] || store_cleanup "$2"
 	rm -rf "$job"
 	(umask 077 && mkdir -p "$job" && printf %s "$2" | base64 -d >"$job/script")
 	cat >"$job/start" <<-'END'

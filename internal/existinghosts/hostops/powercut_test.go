@@ -117,7 +117,7 @@ func (s *sandbox) erase() {
 
 func (s *sandbox) setAside() {
 	s.t.Helper()
-	s.perform(BeginAttempt("next"), SetAside("previous"))
+	s.perform(BeginAttempt("next"), SetAside("previous", "default/lab"))
 	s.erase()
 }
 
@@ -132,6 +132,7 @@ func (s *sandbox) cancel() {
 	if has("attempts") {
 		s.perform(RestorePrevious())
 	}
+	s.perform(EndKeptVolumes())
 }
 
 // server returns the host's files, without temporary ones and those that a cleanup writes into its claim.

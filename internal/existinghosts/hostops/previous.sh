@@ -30,14 +30,34 @@ end_attempts() {
 	sync
 }
 
-# set_aside keeps the data and the files of $machine, whose K3s is stopped, from its cleanup.
+# adopt_data NAMESPACE/CLUSTER CLEANUP-SCRIPT DATA-DIRECTORY SETTINGS gives the data of a reinstalled system the claim $machine.
+adopt_data() {
+	lock
+	has_claim "" || return 0
+	# The system may have been lost during an earlier recovery.
+	[ -e "$previous" ] || [ ! -d "$3/$kept_name" ] || rename_kept "$3/$kept_name"
+	begin_claim "$2" "$1"
+	echo "$1" >"$state/owner"
+	touch "$state/adopted"
+	write_durably settings "$4"
+	commit_claim
+}
+
+# set_aside NAMESPACE/CLUSTER CLEANUP-SCRIPT keeps the data and the files of $machine, whose K3s is stopped, from its cleanup. The volumes
+# stay in place for the next claim.
 set_aside() {
 	lock
-	has_claim && [ ! -e "$previous/moved" ] && [ -e "$state/settings" ] || return 0
-	# shellcheck source=/dev/null
-	. "$state/settings"
-	# A node task could start K3s again.
-	[ ! -e "$units/capk3s-task.service" ] || systemctl stop capk3s-task.service
+	has_claim || return 0
+	store_cleanup "$2"
+	[ ! -e "$previous/moved" ] || return 0
+	keep_volumes "$machine" "$1"
+	# Without settings, the bootstrap has not begun, and the data directory belongs to someone else.
+	has_data=false
+	if [ -e "$state/settings" ]; then
+		has_data=true
+		# shellcheck source=/dev/null
+		. "$state/settings"
+	fi
 	if [ ! -e "$previous/machine" ]; then
 		rm -rf "$previous"
 		mkdir -m 700 "$previous" "$previous/copies"
@@ -45,7 +65,7 @@ set_aside() {
 		cat "$data/agent/server-ca.crt" "$data/server/tls/server-ca.crt" >"$previous/ca.crt" 2>/dev/null || true
 		write_durably machine "$machine" "$previous"
 	fi
-	[ ! -d "$data" ] || move_aside "$(readlink -f "$data")" ""
+	! $has_data || [ ! -d "$data" ] || move_aside "$(readlink -f "$data")" ""
 	write_durably moved "$machine" "$previous"
 }
 
@@ -76,10 +96,6 @@ copy_files() {
 	done
 }
 
-escape() {
-	printf '%s\n' "$1" | sed 's/\\/\\134/g; s/ /\\040/g'
-}
-
 # has_mount PATH PREFIX reports whether a mount point is at the path, or with the prefix "/", below it.
 has_mount() {
 	awk '{ print " " $2 " " }' /proc/self/mounts | grep -qF " $(escape "$1")$2"
@@ -96,7 +112,11 @@ move_aside() (
 		# K3s unpacks "data" from its binary, and its uninstall script needs those programs.
 		case $relative in /data | */"$kept_name") continue ;; esac
 		[ -e "$entry" ] || [ -L "$entry" ] || continue
-		if has_mount "$entry" " "; then
+		if volume_record hidden | grep -qF "$(escape "$entry")/"; then
+			move_aside "$entry" "$relative"
+		elif is_kept_volumes "$entry"; then
+			continue
+		elif has_mount "$entry" " "; then
 			case $relative in /server | /server/db | /agent) move_aside "$entry" "$relative" ;; esac
 		elif has_mount "$entry" /; then
 			move_aside "$entry" "$relative"
@@ -124,12 +144,54 @@ each_kept() {
 	done <"$previous/kept"
 }
 
-move_back() {
+# missing_kept prints a directory that should have data, but does not exist, or nothing.
+missing_kept() {
+	[ -e "$previous/moved" ] && [ ! -e "$previous/restoring" ] && [ -e "$previous/kept" ] || return 0
+	while read -r line; do
+		[ -d "$(unescape "$line")" ] || printf '%s\n' "$line"
+	done <"$previous/kept" | sed -n 1p
+}
+
+# move_entries SOURCE DESTINATION
+move_entries() {
 	for entry in "$1"/* "$1"/.[!.]* "$1"/..?*; do
 		[ -e "$entry" ] || [ -L "$entry" ] || continue
-		move_into "$entry" "${1%/*}"
+		move_into "$entry" "$2"
 	done
+}
+
+move_back() {
+	move_entries "$1" "${1%/*}"
 	rmdir "$1"
+}
+
+# hidden_volumes KEPT-DIRECTORY prints the directory in which v0.10.0 has set volumes aside, or nothing.
+hidden_volumes() {
+	case $1 in
+	*/storage/"$kept_name") [ -z "$(ls -A "$1")" ] || printf '%s\n' "$1" ;;
+	*) [ ! -e "$1/storage" ] || printf '%s\n' "$1/storage" ;;
+	esac
+}
+
+# reveal_volumes NAMESPACE/CLUSTER moves the volumes back that v0.10.0 has set aside. They are protected before they arrive.
+reveal_volumes() {
+	lock
+	cluster=$1
+	each_kept reveal_kept
+}
+
+reveal_kept() {
+	hidden=$(hidden_volumes "$1")
+	[ -n "$hidden" ] || return 0
+	target=${1%/*}
+	[ "$hidden" = "$1" ] || target=$target/storage
+	[ ! -L "$hidden" ] || move_into "$hidden" "${1%/*}"
+	mkdir -p "$target"
+	keeper=$(cat "$state/machine" 2>/dev/null || true)
+	keep_volumes "$keeper" "$cluster" "$target"
+	move_entries "$hidden" "$target"
+	keep_volumes "$keeper" "$cluster" "$target"
+	[ "$hidden" = "$1" ] || [ ! -d "$hidden" ] || rmdir "$hidden"
 }
 
 # restore_previous makes the host the previous server again, with K3s stopped. The caller has erased the recovery's own server.
@@ -137,6 +199,7 @@ restore_previous() {
 	lock
 	if [ -e "$previous/machine" ] && [ -e "$attempts" ]; then
 		[ ! -s "$state/machine" ] || cmp -s "$state/machine" "$previous/machine" || fail "the host has a different claim"
+		[ -z "$(missing_kept)" ] || fail "the previous server's data was not moved back, because $(missing_kept) is missing. Mount its disk"
 		write_durably restoring "" "$previous"
 		each_kept move_back
 		for copy in "$previous"/copies/*; do

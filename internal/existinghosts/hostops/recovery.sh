@@ -1,10 +1,34 @@
 # These are the steps of a recovery that do not move the previous server's data. previous.sh has the others.
 
-# give_up CLAIM records that a restored server has replaced this one.
-give_up() {
-	(umask 077 && mkdir -p "$own")
-	echo "$1" >"$own/given-up"
-	sync
+# may_start reports whether K3s or a node task is running, or would start after a reboot.
+may_start() {
+	for service in k3s k3s-agent capk3s-task; do
+		[ -z "$(find "$units"/*.wants/$service.service "/etc/runlevels/default/$service" 2>/dev/null)" ] || return 0
+		[ ! -e "$units/$service.service" ] || ! systemctl is-active $service | grep -q '^activ' || return 0
+	done
+	return 1
+}
+
+# observe RECOVERY-DROP-IN DEFAULT-DATA-DIRECTORY reports all that a recovery plans with. It changes nothing.
+observe() {
+	data=$2
+	describe "$1"
+	[ ! -e "$state/machine" ] || report claim "$(head -n 1 "$state/machine")"
+	[ ! -e "$state/adopted" ] || report adopted
+	[ ! -e /etc/cluster-api/k3s/done ] || report bootstrapped
+	[ ! -d "$data/server/db/etcd/member" ] || report database
+	[ ! -e "$data/server/token" ] || report token-hash "$(token_hash)"
+	[ ! -e "$state/stopped" ] || may_start || report stopped "$(cat "$state/stopped")"
+	[ ! -e "$own/given-up" ] || may_start || report given-up "$(cat "$own/given-up")"
+	[ -e "$previous" ] || [ ! -e "$data/$kept_name/agent/server-ca.crt" ] || report ca "$(base64 <"$data/$kept_name/agent/server-ca.crt" | tr -d '\n')"
+	[ ! -e "$previous/restoring" ] || report returning
+	missing_kept | report_each missing
+	each_kept hidden_volumes | report_each hidden-volumes
+	[ -z "$(kept_volumes)" ] || report kept-volumes
+	{ kept_volumes && ls -d "$data"/storage/pvc-* "$(configured_storage)"/pvc-* 2>/dev/null; } | sed -n 1p | report_each volume
+	examine_mounts "$data/server/db"
+	examine_mounts "$data/storage"
+	away_volume_disk | report_each unmounted
 }
 
 # check_restore_host KIBIBYTES reports what a host lacks to restore a snapshot beside its previous data.
@@ -28,4 +52,12 @@ check_restore() {
 end_recovery() {
 	rm -f "$1" "$own"/snapshot-*
 	sync
+}
+
+# disown_data reverses adopt_data, and deletes no data.
+disown_data() {
+	[ -e "$state/adopted" ] || return 0
+	rm -f "$state/machine"
+	sync
+	rm -rf "$state"
 }

@@ -34,7 +34,7 @@ save_snapshot() {
 	find "$own" -maxdepth 1 -name 'copy-*' -mmin +60 -exec rm -f {} +
 	ln -sf "$path" "$own/copy-$$"
 	report path "$own/copy-$$"
-	report token-hash "$(sed 's/^K10[0-9a-f]*::[^:]*://' "$data/server/token" | tr -d '\n' | sha256sum | cut -c 1-12)"
+	report token-hash "$(token_hash)"
 }
 
 remove_file() {

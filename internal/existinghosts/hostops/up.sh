@@ -7,7 +7,7 @@
 #   snapshot-SUM        during a recovery: the snapshot from the user's computer
 #   previous, attempts  during a recovery: see previous.sh
 #   cluster, keys       see membership.sh
-#   given-up            the claim of a previous server that a recovery has left to the provider to erase
+#   given-up            the claim of a previous server that a recovery of v0.10.0 has left to the provider to erase
 #   copy-NUMBER         a link to a snapshot, while the user's computer downloads it
 trap 'exit 0' EXIT
 
@@ -21,6 +21,11 @@ read_settings() {
 # server_kubectl ARGUMENT... runs kubectl against the server's own API. Its cache is disabled, because no cleanup would remove it from root's home.
 server_kubectl() {
 	NO_PROXY='*' timeout 20 k3s kubectl --kubeconfig "$data/server/cred/admin.kubeconfig" --cache-dir=/dev/null --request-timeout=10s "$@" 2>/dev/null
+}
+
+# token_hash prints the label that K3s gives the snapshots of this server.
+token_hash() {
+	sed 's/^K10[0-9a-f]*::[^:]*://' "$data/server/token" | tr -d '\n' | sha256sum | cut -c 1-12
 }
 
 # each_service SYSTEMD-FUNCTION OPENRC-FUNCTION accepts a service that a running cleanup removes meanwhile.

@@ -35,10 +35,10 @@ func TestShell_FinishesAfterLostWrites(t *testing.T) {
 			}
 			return errors.Join(err, shellOf(h).InstallImport(ctx))
 		}},
-		"stop K3s":         {before: start, run: func(h *taskhost.Host) error { return shellOf(h).StopK3s(ctx, "own", "*") }},
-		"start K3s":        {run: start},
-		"give up a server": {run: func(h *taskhost.Host) error { return shellOf(h).GiveUp(ctx, "own") }},
-		"end a recovery":   {run: func(h *taskhost.Host) error { return shellOf(h).EndRecovery(ctx, dropIn) }},
+		"stop K3s":       {before: start, run: func(h *taskhost.Host) error { return shellOf(h).StopK3s(ctx, "own", "*") }},
+		"start K3s":      {run: start},
+		"stop a server":  {before: start, run: func(h *taskhost.Host) error { return shellOf(h).StopServer(ctx, "own", "recovery") }},
+		"end a recovery": {run: func(h *taskhost.Host) error { return shellOf(h).EndRecovery(ctx, dropIn) }},
 	} {
 		t.Run(name, func(t *testing.T) {
 			must := func(operation func(*taskhost.Host) error, h *taskhost.Host) {

@@ -18,8 +18,10 @@ keep_volumes() (
 		require_mounted "$storage"
 		[ ! -d "$storage" ] || record_storage "$storage"
 	done
+	record_static_volumes
 	if [ ! -e "$volumes/claim" ] || [ "$(cat "$volumes/claim")" != "$keeper" ]; then
-		write_durably earlier "$(kept_volumes)" "$volumes"
+		# The server of an attempt only takes over from the claim to which a cancellation returns.
+		grep -qsxF "${keeper:-none}" "$attempts" || write_durably earlier "$(kept_volumes)" "$volumes"
 		write_durably claim "$keeper" "$volumes"
 	fi
 	write_durably cluster "$cluster" "$volumes"
@@ -68,6 +70,18 @@ record_storage() {
 	add_durably storage "$1" "$volumes"
 }
 
+# record_static_volumes treats each other directory of the user in the data directory as one volume. No cleanup erases a mount.
+record_static_volumes() {
+	for directory in "$data"/*; do
+		case ${directory##*/} in agent | server | data | storage | capk3s* | lost+found | *[[:cntrl:]]*) continue ;; esac
+		[ ! -L "$directory" ] && [ -d "$directory" ] && [ -n "$(first_file "$directory")" ] || continue
+		place=$(escape "$(readlink -f "$directory")")
+		! mount_points | grep -qxF "$place" && ! grep -qsF "$place/" "$volumes/hidden" && ! grep -qsxF "$directory" "$volumes/storage" || continue
+		add_durably hidden "$place" "$volumes"
+		add_durably static "$directory" "$volumes"
+	done
+}
+
 # is_cleaned PATH reports whether a path is in a directory that the cleanup empties.
 is_cleaned() {
 	for directory in $directories; do
@@ -80,6 +94,7 @@ is_cleaned() {
 
 # end_kept_volumes reverses keep_volumes.
 end_kept_volumes() {
+	[ -e "$volumes/cluster" ] || rm -rf "$volumes"
 	[ -e "$volumes/claim" ] || return 0
 	shorten_list "$(volume_record earlier)"
 }

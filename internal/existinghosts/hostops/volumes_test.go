@@ -93,6 +93,38 @@ func TestKeepVolumes_KeepsThemUntilTheNextClaimUsesThem(t *testing.T) {
 	}
 }
 
+func TestKeepVolumes_KeepsAStaticVolumeInTheDataDirectory(t *testing.T) {
+	s := newServer(t)
+	const static = taskhost.DataDir + "/pv"
+	kept := map[string]string{static + "/file": "data", static + "/db/file": "data"}
+	for file, content := range kept {
+		s.Write(file, content)
+	}
+	s.perform(KeepVolumes("previous", "ns/lab"))
+	s.erase()
+	assert.Equal(t, kept, s.Files(taskhost.DataDir))
+	unused := s.inspect()
+	assert.Empty(t, unused.Failure)
+	assert.Equal(t, []string{static}, unused.Volumes.Directories)
+
+	s.perform(EraseKeptVolumes("ns/lab"))
+	assert.Empty(t, s.Files(taskhost.DataDir))
+}
+
+// The messages of a failed cleanup name the stored script, which an earlier release may have written.
+func TestCleanup_ReplacesTheStoredScript(t *testing.T) {
+	s := newServerWithVolumes(t)
+	s.Write(claimState+"/cleanup.sh", "rm -rf "+taskhost.DataDir)
+	s.Write("/etc/systemd/system/k3s-extra.service", "[Service]\n")
+	s.Tool("systemd-run", `shift 3; "$@" &`)
+	released := claim.Claim{ID: "previous"}.ReleaseWith(claim.KeepVolumes, "lab", time.Now())
+	require.Contains(t, s.report(CleanupReleased("ns", released)).Failure, "cleanup.sh --force")
+
+	s.Remove("/etc/systemd/system/k3s-extra.service")
+	s.Host.Run("sh", claimState+"/cleanup.sh", "--force")
+	assert.Contains(t, s.Files(taskhost.DataDir), knownVolume+"/file")
+}
+
 func TestKeepVolumes_LeavesNothingOnAHostWithoutVolumes(t *testing.T) {
 	s := newServer(t)
 	require.NoError(t, os.MkdirAll(s.Path(storageDir), 0o700))

@@ -15,6 +15,9 @@
 #   links          the cleaned directories that are symbolic links, and their targets
 #   virtual-ip     exists if the endpoint is not one of the host's own addresses
 #   refused        the last Machine that was refused because of this claim
+#   adopted        exists if a recovery has claimed the data of a reinstalled system
+#   stopped        the recovery that has stopped K3s
+#   stopped-task   exists while an enabled node task is disabled with K3s
 #   cleanup.sh     releases the host
 #   bootstrap.log  the output of the last attempt
 set -eu
@@ -45,6 +48,7 @@ vxlan=$own/vxlan
 #   hidden    the places that the cleanup must skip for them, escaped as in /etc/fstab
 #   links     those of them that are symbolic links, and their targets
 #   disks     their mount points, escaped
+#   static    further directories in the data directory, each of which counts as one volume
 volumes=/var/lib/cluster-api-k3s-volumes
 
 list_directories() {
@@ -205,6 +209,7 @@ require_volume_disks() {
 
 # present_volumes prints the directories of all volumes. A directory that the cleanup does not empty may have other files too.
 present_volumes() {
+	volume_record static
 	volume_record storage | while IFS= read -r storage; do
 		prefix=pvc-
 		! volume_record erasable | grep -qxF "$storage" || prefix=
@@ -216,6 +221,9 @@ present_volumes() {
 
 # erasable_volumes prints the directories of the volumes that a cleanup would erase if none were kept.
 erasable_volumes() {
+	volume_record static | while IFS= read -r volume; do
+		[ ! -d "$volume" ] || [ -n "$(mounts_below "$volume")" ] || printf '%s\n' "$volume"
+	done
 	volume_record erasable | while IFS= read -r storage; do
 		for volume in "$storage"/*; do
 			# A name with a newline would be read as two paths.

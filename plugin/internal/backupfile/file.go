@@ -86,8 +86,8 @@ func (f *File) open(name string, stdin io.Reader, limit int64) (err error) {
 	case bytes.HasPrefix(text, []byte(binaryIntro)):
 		return f.damaged()
 	default:
-		return fmt.Errorf("%s is not a backup: it is not encrypted with age. Pass the file that clusterctl k3s backup wrote. "+
-			"ASCII armor must be UTF-8, or UTF-16 with a byte order mark", f.name)
+		return DamagedError(f.name + " is not a backup: it is not encrypted with age. Pass the file that clusterctl k3s backup wrote. " +
+			"ASCII armor must be UTF-8, or UTF-16 with a byte order mark")
 	}
 	encrypted, err := f.encrypted()
 	if err != nil {
@@ -138,8 +138,13 @@ func (f *File) UnlockWithPassphrase(passphrase string) error {
 	return f.Unlock(identity)
 }
 
+// DamagedError means that no key can decrypt a file.
+type DamagedError string
+
+func (e DamagedError) Error() string { return string(e) }
+
 func (f *File) damaged() error {
-	return fmt.Errorf("%s is damaged: it was truncated, modified or transferred in text mode. Use another copy of the backup", f.name)
+	return DamagedError(f.name + " is damaged: it was truncated, modified or transferred in text mode. Use another copy of the backup")
 }
 
 // WriteTo implements [io.WriterTo] for the decrypted content of an unlocked file.

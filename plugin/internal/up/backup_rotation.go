@@ -44,7 +44,8 @@ func (b *rotationBackup) Prepare(ctx context.Context, cmd *cobra.Command, s *tar
 	directory := &files.Directory{Path: b.directory, Name: s.Cluster.Name, Vault: &b.vault}
 	newest, err := directory.NewestBackup()
 	isOwnDirectory := err == nil && newest != "" && isDirectoryOf(ctx, directory, s)
-	mayPrompt := isOwnDirectory && cli.IsInteractive(cmd) && backup.HasPassphrase(newest)
+	skipsPrompts, _ := cmd.Flags().GetBool("yes") // Both rotations have that flag.
+	mayPrompt := isOwnDirectory && !skipsPrompts && cli.IsInteractive(cmd) && backup.HasPassphrase(newest)
 	switch {
 	case !isOwnDirectory && b.vault.HasFlags():
 		return nil, fmt.Errorf("nothing was changed, because this directory does not have the files that clusterctl k3s up wrote for cluster %s. "+

@@ -79,8 +79,10 @@ func TestUp_AdvisesACancellationAfterAFailedRestore(t *testing.T) {
 	assert.Equal(t, before[0], s.hostFiles()[0])
 	assert.NoFileExists(t, s.hosts[2].Path(claimFile))
 
-	// The next backup removes the recovery's key from the host that was away, and its files from the host that only it has used.
+	// The next backup removes the recovery's key from the host that was away, and its files from the host that only it has used. The
+	// former still records that K3s was stopped.
 	reconnect()
+	before[1]["/var/lib/cluster-api-k3s/stopped"] = s.hosts[1].Read("/var/lib/cluster-api-k3s/stopped")
 	s.running.Store(true)
 	s.up("")
 	assert.Equal(t, before[1:], s.hostFiles()[1:])
@@ -149,6 +151,7 @@ func TestDown_ErasesTheDataThatARecoveryHasSetAside(t *testing.T) {
 		s := newSite(t, 1)
 		unused := s.hostFiles()
 		s.up("-f ./lab.yaml --servers pi1")
+		s.hosts[0].Write(volumeFile, "a kept volume")
 		s.write("snapshot", s.snapshot())
 		s.running.Store(false)
 		s.interrupt("--erase-hosts --snapshot ./snapshot", step)
@@ -194,17 +197,17 @@ func TestUp_KeepsBothGenerationsIfARecoveryIsRepeatedAfterItsHandOver(t *testing
 	s := newSite(t, 2)
 	s.up("-f ./lab.yaml --servers pi1,pi2")
 	s.join(2, s.secret("lab-ca")[corev1.TLSCertKey])
-	s.hosts[0].Write(volumeFile, "the original")
+	s.hosts[0].Write(databaseFile, "the original")
 	s.writeTwoSnapshots()
 	s.attempt("--snapshot ./first")
 	s.addNode("pi1", s.hosts[0], corev1.Taint{Key: files.RecoveryTaint, Effect: corev1.TaintEffectNoSchedule})
 	s.interrupt("--snapshot ./first", "Handing")
-	s.hosts[0].Write(volumeFile, "the first recovery's")
+	s.hosts[0].Write(databaseFile, "the first recovery's")
 	backups := s.backups()
 
 	s.attempt("--snapshot ./second")
 	assert.True(t, s.hasContent(1, "the original"))
 	assert.Contains(t, s.up("--cancel-recovery"), "previous data on pi1.", "pi2 is a server of the original cluster")
-	assert.Equal(t, "the first recovery's", s.hosts[0].Read(volumeFile))
+	assert.Equal(t, "the first recovery's", s.hosts[0].Read(databaseFile))
 	assert.Equal(t, backups, s.backups())
 }

@@ -41,8 +41,6 @@ func (r *run) checkHosts(ctx context.Context) error {
 	switch {
 	case err == nil:
 		return nil
-	case r.mode == resumedRecovery:
-		err = fmt.Errorf("%w\n%s", err, adviceForLostHost(r.name))
 	case !r.namesHosts():
 		const advice = "If one is lost or was reinstalled, name all hosts of the cluster with --servers and --workers"
 		err = fmt.Errorf("%w\nThese hosts come from %s. %s", err, r.blueprint.File, advice)
@@ -58,12 +56,6 @@ func (r *run) checkNetwork(ctx context.Context) error {
 
 func (r *run) diagnose(ctx context.Context) preflight.Diagnosis {
 	return preflight.Diagnose(ctx, r.blueprint, r.hosts.Servers(), r.access, r.files.NewestSnapshot())
-}
-
-// adviceForLostHost names the ways out of an unfinished recovery that cannot reach one of its hosts.
-func adviceForLostHost(cluster string) string {
-	return fmt.Sprintf("If a host is lost, run %s, and recover with the other hosts. If the recovery was already handed over, end it with: clusterctl k3s up %s",
-		cancelCommand(cluster), cluster)
 }
 
 // checkConflicts refuses hosts that contradict the objects of a complete cluster, before they get its SSH key.

@@ -5,7 +5,8 @@
 //
 // Start with run.go, which runs the phases of the mode that mode.go selects. phases.go lists them, and steps.go gives each step its
 // inputs. The steps are in the packages below this one: preflight checks, clusterspec reads the manifest, members adds hosts and SSH keys,
-// and providers installs the providers. They share the cluster's files (package files) and the logins (package access).
+// and providers installs the providers. They share the cluster's files (package files) and the logins (package access). Package
+// recovery plans its own steps.
 package up
 
 import (
@@ -112,7 +113,7 @@ the previous servers.`,
 	flags.StringVarP(&r.manifest, "filename", "f", "", "The manifest of a new cluster, instead of the flavor existing-hosts. Use - for standard input.")
 	flags.BoolVar(&r.dryRun, "dry-run", false, "Print the phases, run the checks, and print the manifest of a new cluster. Changes nothing.")
 	flags.StringVar(&r.snapshot, "snapshot", "", "Recover the cluster from this local file, or from the snapshot of this name in its bucket.")
-	const eraseUsage = "With --snapshot: erase the previous servers, including their volumes and any data newer than the snapshot."
+	const eraseUsage = "With --snapshot: erase the previous servers, including any data newer than the snapshot. Their local volumes stay."
 	flags.BoolVar(&r.eraseHosts, "erase-hosts", false, eraseUsage)
 	flags.BoolVar(&r.cancelRecovery, "cancel-recovery", false, "Erase the server of an unfinished recovery, and start the previous servers and workers again.")
 	const yesUsage = "Encrypt the Secrets of a cluster that stores them in clear text, without a prompt. Restarts K3s twice on each server."
@@ -130,9 +131,7 @@ the previous servers.`,
 	}
 	cmd.MarkFlagsMutuallyExclusive("filename", "endpoint")
 	cmd.MarkFlagsMutuallyExclusive("filename", "version")
-	for _, flag := range []string{"snapshot", "servers", "workers"} {
-		cmd.MarkFlagsMutuallyExclusive("cancel-recovery", flag)
-	}
+	cmd.MarkFlagsMutuallyExclusive("cancel-recovery", "snapshot")
 	return cmd
 }
 

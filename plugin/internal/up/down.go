@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/capk3s/capk3s/internal/existinghosts/claim"
+	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/plugin/internal/cli"
 	"github.com/capk3s/capk3s/plugin/internal/output"
@@ -194,7 +195,8 @@ func (t *teardown) isOwn(h *access.Host) bool {
 	}
 	isRecorded := recorded != "" && slices.Contains([]string{h.Report.Claim, h.PreviousClaim}, recorded)
 	isJoining := h.Report.Claim != "" && h.Membership.ClusterID == b.ID() && len(h.ServerCA) == 0 && len(t.managed) == 0
-	return isRecorded || isJoining || h.BelongsTo(b) || h.HasAttemptOf(b)
+	keepsVolumes := h.Report.Claim == "" && h.Report.Volumes.Cluster == b.QualifiedName()
+	return isRecorded || isJoining || keepsVolumes || h.BelongsTo(b) || h.HasAttemptOf(b)
 }
 
 // stop records the hosts, which the cluster can no longer name afterwards. It stops all providers, because they would claim a cleaned host
@@ -237,6 +239,9 @@ func (t *teardown) clean(ctx context.Context, h *access.Host, erase bool) error 
 		if err := h.ErasePrevious(ctx); err != nil {
 			return err
 		}
+		if err := h.Repeat(ctx, hostops.EraseKeptVolumes(t.blueprint.QualifiedName())); err != nil {
+			return err
+		}
 		if err := h.Erase(ctx, h.Report.Claim); err != nil {
 			return err
 		}
@@ -244,7 +249,7 @@ func (t *teardown) clean(ctx context.Context, h *access.Host, erase bool) error 
 	if err := h.Inspect(ctx); err != nil {
 		return err
 	}
-	if hasData := h.Report.Claim != "" || h.HasPrevious; hasData && t.isOwn(h) {
+	if hasData := h.Report.Claim != "" || h.HasPrevious || h.Report.Volumes.Cluster != ""; hasData && t.isOwn(h) {
 		return errors.New("the cluster has claimed it since the check. Run the command again")
 	}
 	removed, err := h.ChangeKeys(ctx, t.blueprint.Leave, t.authorizations.KeysOn(h.Spec)...)

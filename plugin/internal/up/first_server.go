@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts/claim"
 	"github.com/capk3s/capk3s/internal/existinghosts/hostops"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -26,15 +27,8 @@ func (r *run) checkResumable(ctx context.Context) error {
 	b := r.blueprint
 	endpoint := k3s.EndpointOf(b.Cluster)
 	for _, listed := range b.Hosts {
-		h := r.hosts.Find(listed.Name)
-		hasSameLogin := h != nil && h.Spec.Address == listed.Spec.Address && files.UserOf(h.Spec) == files.UserOf(listed.Spec)
-		if !hasSameLogin {
-			const omitted = "%s belongs to an unfinished command with the host %s=%s@%s: add that host"
-			err := fmt.Errorf(omitted, b.File, listed.Name, files.UserOf(listed.Spec), listed.Spec.Address)
-			if r.mode == resumedRecovery {
-				return fmt.Errorf("%w. %s", err, adviceForLostHost(r.name))
-			}
-			return err
+		if h := r.hosts.Find(listed.Name); h == nil || !h.HasLoginOf(listed) {
+			return missingHostError(b, listed)
 		}
 	}
 	machine, first := r.hosts.First(r.blueprint)
@@ -44,20 +38,16 @@ func (r *run) checkResumable(ctx context.Context) error {
 	case first.Report.Claim == machine.Spec.ProviderID:
 		return nil
 	case r.responds(ctx, endpoint):
-		keep := "If the cluster is complete, back it up with: clusterctl k3s up " + r.name
-		if b.Snapshot() != "" {
-			keep = "If it is a previous server, keep it with: " + cancelCommand(r.name) + ". " + keep
-		}
-		return fmt.Errorf("a server responds at %s, but host %s is not the first server of %s. %s. Otherwise stop that server", endpoint, first.Name, b.File, keep)
-	case b.Snapshot() != "":
-		if found := r.diagnose(ctx); found.Fault.HasWorkingServer() {
-			return fmt.Errorf("nothing was changed, because the previous cluster works again. %s. To keep it, run: %s", found.Advice, cancelCommand(r.name))
-		}
-		return nil
+		return fmt.Errorf("a server responds at %s, but host %s is not the first server of %s. If the cluster is complete, back it up with: "+
+			"clusterctl k3s up %s. Otherwise stop that server", endpoint, first.Name, b.File, r.name)
 	case files.Exists(r.files.KubeconfigFile()), slices.ContainsFunc(r.hosts, func(h *access.Host) bool { return h.Report.Claim != "" }):
 		return r.explainLostFirstServer(ctx, first)
 	}
 	return nil
+}
+
+func missingHostError(b *files.Blueprint, host *infrav1.KThreesSSHHost) error {
+	return fmt.Errorf("%s belongs to an unfinished command with the host %s=%s@%s: add that host", b.File, host.Name, files.UserOf(host.Spec), host.Spec.Address)
 }
 
 func (r *run) explainLostFirstServer(ctx context.Context, first *access.Host) error {
@@ -72,26 +62,6 @@ func (r *run) explainLostFirstServer(ctx context.Context, first *access.Host) er
 func (r *run) startFirstServer(ctx context.Context) error {
 	return r.watch(ctx, stall.FirstServer, func(ctx context.Context) error {
 		return r.bootstrap(ctx, func() {}, "To start over with different settings, run: clusterctl k3s down "+r.name)
-	})
-}
-
-// startRestoredServer is like startFirstServer, for a server that restores the snapshot.
-func (r *run) startRestoredServer(ctx context.Context) error {
-	if err := r.connectWithKubeconfig(ctx); err != nil {
-		return err
-	}
-	_, h := r.hosts.First(r.blueprint)
-	meanwhile := func() {
-		// The bootstrap would repeat a failed restore silently for 15 minutes. The caller's next poll reports a lost connection.
-		if hasFailed, _ := h.Shell().HasRestoreFailed(ctx); hasFailed {
-			r.progress.Say(h.Name, "The restore failed, and the host keeps trying. Its /run/k3s-restore.log has the cause. Interrupt the command, and run it with "+
-				"a different snapshot, or return to the previous servers with: %s", cancelCommand(r.name))
-			return
-		}
-		_ = r.bypassOnFirstServer(ctx) // The next phase repeats this until it succeeds.
-	}
-	return r.watch(ctx, stall.FirstServer, func(ctx context.Context) error {
-		return r.bootstrap(ctx, meanwhile, "The previous data is not erased. To return to it, run: "+cancelCommand(r.name))
 	})
 }
 

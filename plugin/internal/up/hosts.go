@@ -11,6 +11,7 @@ import (
 	"github.com/capk3s/capk3s/plugin/internal/up/livecluster"
 	"github.com/capk3s/capk3s/plugin/internal/up/members"
 	"github.com/capk3s/capk3s/plugin/internal/up/preflight"
+	"github.com/capk3s/capk3s/plugin/internal/up/recovery"
 )
 
 // resolveHosts turns the command's arguments into hosts. It reads the newest backup if a host was named without a user.
@@ -21,14 +22,13 @@ func (r *run) resolveHosts(ctx context.Context) error {
 	}
 	r.hosts = given.Hosts
 	newest, err := r.files.NewestBackup()
-	backup := cmp.Or(newest, r.backupFile)
-	if err == nil && backup != "" && given.HasDefaultUser() {
-		r.firstBackup, err = r.readBackup(ctx, backup)
+	if err == nil && given.HasDefaultUser() {
+		r.newest, err = r.readNewest(ctx)
 	}
 	if err != nil {
 		return err
 	}
-	return r.access.Settle(ctx, given, r.firstBackup, backup != "")
+	return r.access.Settle(ctx, given, r.newest, cmp.Or(newest, r.backupFile) != "")
 }
 
 // reserveHosts reserves the hosts, and the endpoint of a cluster that has yet to start. It fails if a host has changed since its check.
@@ -48,7 +48,7 @@ func (r *run) reserveHosts(ctx context.Context) error {
 	}
 	return preflight.Unchanged(access.OnEach(r.hosts, func(h *access.Host) error {
 		// In the other modes, the cluster's own providers can claim a host.
-		if isPlanned := r.mode == creation || r.mode == recovery; isPlanned && h.Report.Claim != checked[h] {
+		if isPlanned := r.mode == creation || r.mode == newRecovery; isPlanned && h.Report.Claim != checked[h] {
 			return errors.New("its claim has changed since the check. Run the command again")
 		}
 		return r.hostChecks().CheckMembership(h)
@@ -94,10 +94,11 @@ func (r *run) assignToCluster(ctx context.Context) error {
 // checkEndpointIsUnused repeats the check just before the first server starts, because a different computer may have been faster.
 func (r *run) checkEndpointIsUnused(ctx context.Context) error {
 	machine, first := r.hosts.First(r.blueprint)
-	if endpoint := k3s.EndpointOf(r.blueprint.Cluster); first.Report.Claim != machine.Spec.ProviderID && r.responds(ctx, endpoint) {
+	hasStarted := (r.blueprint.Snapshot() != "" && r.recovery.IsCommitted()) || first.Report.Claim == machine.Spec.ProviderID
+	if endpoint := k3s.EndpointOf(r.blueprint.Cluster); !hasStarted && r.responds(ctx, endpoint) {
 		wayOut := "To remove the cluster's SSH key from the hosts, run: clusterctl k3s down " + r.name
 		if r.blueprint.Snapshot() != "" {
-			wayOut = "To keep that server, run: " + cancelCommand(r.name)
+			wayOut = "To keep that server, run: " + recovery.CancelCommand(r.name)
 		}
 		return fmt.Errorf("no server was started, because a K3s server now responds at %s. %s", endpoint, wayOut)
 	}

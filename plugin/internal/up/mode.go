@@ -9,12 +9,12 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/capk3s/capk3s/internal/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/plugin/internal/target"
 	"github.com/capk3s/capk3s/plugin/internal/up/clusterspec"
 	"github.com/capk3s/capk3s/plugin/internal/up/files"
 	"github.com/capk3s/capk3s/plugin/internal/up/preflight"
+	"github.com/capk3s/capk3s/plugin/internal/up/recovery"
 )
 
 // mode is what one call of "up" does. It follows from the flags and the cluster's newest backup.
@@ -26,15 +26,15 @@ const (
 	// hostAddition also repairs and upgrades the providers.
 	hostAddition
 	backupOnly
-	recovery
+	newRecovery
 	resumedRecovery
-	// recoveryEnd finishes a recovery that was handed over, without waiting for its hosts.
+	// recoveryEnd finishes a recovery that is past its point of no return, without waiting for its hosts.
 	recoveryEnd
 	cancellation
 )
 
 // recovers reports whether the command restores a snapshot.
-func (m mode) recovers() bool { return m == recovery || m == resumedRecovery }
+func (m mode) recovers() bool { return m == newRecovery || m == resumedRecovery }
 
 // startsServer reports whether the command bootstraps the first server itself.
 func (m mode) startsServer() bool { return m == creation || m == resumedCreation || m.recovers() }
@@ -46,7 +46,7 @@ func (m mode) purpose() preflight.Purpose {
 		return preflight.ForCreation
 	case hostAddition:
 		return preflight.ForAddition
-	case recovery:
+	case newRecovery:
 		return preflight.ForRecovery
 	default:
 		return preflight.ForResumption
@@ -61,15 +61,14 @@ func (r *run) load(ctx context.Context) (err error) {
 	if r.vault.IsWriteOnly() {
 		return r.loadFromCluster(ctx)
 	}
-	if r.source, err = findSnapshot(r.snapshot); err != nil {
+	if r.namesHosts() && len(r.servers) == 0 && (r.snapshot != "" || r.cancelRecovery) {
+		return errors.New("--servers is missing: name all hosts of the cluster, or none to use those of the backup")
+	}
+	if err := r.recovery.FindSnapshot(); err != nil {
 		return err
 	}
-	newest, err := r.files.NewestBackup()
-	if err != nil {
-		return err
-	}
-	if file := cmp.Or(newest, r.backupFile); file != "" {
-		if r.newest, err = r.readBackup(ctx, file); err != nil {
+	if r.newest == nil {
+		if r.newest, err = r.readNewest(ctx); err != nil {
 			return err
 		}
 	}
@@ -78,11 +77,13 @@ func (r *run) load(ctx context.Context) (err error) {
 		r.removed = r.newest
 		r.newest = nil
 	}
-	if r.mode, err = r.selectMode(ctx); err != nil || r.mode == recovery {
+	if r.mode, err = r.selectMode(ctx); err != nil || r.mode.recovers() {
 		return err
 	}
 	b := r.newest
 	switch {
+	case r.mode == recoveryEnd, r.mode == cancellation:
+		return r.observe(ctx, b)
 	case r.mode == backupOnly && r.yes:
 		return fmt.Errorf("--yes encrypts the Secrets, which needs all servers. Run: %s --yes", b.CommandWithHosts())
 	case r.mode == creation:
@@ -111,7 +112,9 @@ func (r *run) selectMode(ctx context.Context) (mode, error) {
 	case isRecovering:
 		return recoveryEnd, nil
 	case b == nil && len(r.servers) == 0:
-		return 0, errors.New("--servers is missing: name the hosts, such as --servers admin@192.0.2.11")
+		const noBackup = "this directory has no backup of cluster %s. For an existing cluster, run the command in its directory. For a new cluster, " +
+			"--servers is missing: name the hosts, such as --servers admin@192.0.2.11"
+		return 0, fmt.Errorf(noBackup, r.name)
 	case b == nil:
 		return creation, nil
 	case b.Unfinished() && r.namesHosts():
@@ -126,7 +129,7 @@ func unfinishedError(b *files.Blueprint) error {
 		return fmt.Errorf("%s belongs to an unfinished creation. To finish it, run: %s", b.File, b.CommandWithHosts())
 	}
 	return fmt.Errorf("%s belongs to an unfinished recovery. To return to the previous servers, run: %s. To finish the recovery, run the command "+
-		"with --snapshot again", b.File, cancelCommand(b.Cluster.Name))
+		"with --snapshot again", b.File, recovery.CancelCommand(b.Cluster.Name))
 }
 
 func (r *run) modeOfCompleteCluster() mode {
@@ -134,33 +137,6 @@ func (r *run) modeOfCompleteCluster() mode {
 		return hostAddition
 	}
 	return backupOnly
-}
-
-func (r *run) selectRecoveryMode(ctx context.Context) (mode, error) {
-	b := r.newest
-	switch {
-	case r.namesHosts() && len(r.servers) == 0:
-		return 0, errors.New("--servers is missing: name all hosts of the recovered cluster, or none to use those of the backup")
-	case b == nil:
-		return recovery, nil
-	case wasRecoveredFrom(b, r.source) && r.responds(ctx, k3s.EndpointOf(b.Cluster)):
-		r.progress.Say(r.name, "The cluster was already recovered from this snapshot")
-		return r.modeOfCompleteCluster(), nil
-	case b.Snapshot() != r.source.onHost:
-		return recovery, nil
-	}
-	resumable, err := r.canResumeRecovery(ctx)
-	if resumable {
-		return resumedRecovery, err
-	}
-	return recovery, err
-}
-
-func wasRecoveredFrom(b *files.Blueprint, source snapshotSource) bool {
-	if b.Record == nil || b.Record.Restore == nil {
-		return false
-	}
-	return b.Record.Restore.Result == initialization.RestoreCompleted && b.Record.Restore.Snapshot == source.onHost
 }
 
 // use makes the command work with a manifest or a backup. It returns an error if the command line contradicts that backup.

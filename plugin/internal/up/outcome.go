@@ -28,18 +28,22 @@ func (r *run) startLog(cmd *cobra.Command, out io.Writer) {
 	r.progress.Record(fmt.Sprintf("%s%s clusterctl k3s up %s (plugin %s)\n", progress.LogHeader, started, output.ShellWords(words...), r.release))
 }
 
-// printOutcome prints the result, and copies it to the log. It then returns an error if the backup lacks the data.
+// printOutcome prints the result, and copies it to the log. It then returns an error if the backup lacks the data, or a recovered
+// cluster is incomplete.
 func (r *run) printOutcome(c cli.Env) error {
-	var missingData error
+	var shortfall error
 	if done, isResult := r.outcome.(*result); isResult {
 		done.SnapshotProblem = r.progress.Secrets.Text(done.SnapshotProblem) // It quotes a server.
-		missingData = done.Err(done.Backup, "Correct the cause, and run: clusterctl k3s up "+r.name)
+		shortfall = done.Err(done.Backup, "Correct the cause, and run: clusterctl k3s up "+r.name)
+		if shortfall == nil && len(done.Problems) > 0 {
+			shortfall = cli.ErrNegativeResult
+		}
 	}
 	var printed strings.Builder
 	c.Out = io.MultiWriter(c.Out, &printed)
 	err := c.Print(r.outcome)
 	r.progress.Record(printed.String())
-	return errors.Join(err, missingData)
+	return errors.Join(err, shortfall)
 }
 
 // endLog writes the command's error, which may be nil. A command that fails before it has opened the log only appends to an existing file.

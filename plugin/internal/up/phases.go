@@ -48,11 +48,11 @@ func (r *run) phases() (description string, _ []phase) {
 		awaitCluster   = phase{"Wait for all hosts to join", changes, r.watched(stall.Cluster, r.awaitCluster)}
 		checkAPI       = phase{"Check the API", checks, r.checkAPI}
 		compare        = phase{"Compare --version and --filename with the cluster", checks, step(r.comparison, clusterspec.Comparison.Report)}
-		enableWebhooks = phase{"Enable the admission webhooks", changes, r.enableWebhooks}
-		erasePrevious  = phase{"Erase the data that was set aside", erases, step(r.previousCluster, previousCluster.erasePreviousData)}
 		backUp         = phase{"Write a backup and a copy of a snapshot", changes, r.finish}
 		backUpAtOnce   = phase{backUp.title, changes, r.backUpAtOnce}
+		checkRecovery  = phase{"Check the state of the unfinished recovery", checks, r.checkRecovery}
 	)
+	endRecovery := []phase{{backUp.title, changes, r.endRecovery(r.finish)}, revokeKeys}
 	create := []phase{
 		prepareHosts, assignHosts, limitVXLAN,
 		{"Start the first server", changes, r.startFirstServer},
@@ -63,22 +63,6 @@ func (r *run) phases() (description string, _ []phase) {
 		addHosts, replaceKey, awaitCluster,
 		{"Keep K3s' add-ons on the servers", changes, r.watched(stall.Cluster, step(r.installer, providers.Installer.PlaceAddOns))},
 		backUp, revokeKeys,
-	}
-	restore := []phase{
-		prepareHosts, assignHosts, limitVXLAN,
-		{"Copy the snapshot to the first server", changes, r.watched(stall.Upload, r.copySnapshot)},
-		{"Stop K3s on the previous servers and the workers", changes, step(r.previousCluster, previousCluster.stopPreviousCluster)},
-		{"Set the first server's previous data aside, and erase any earlier attempt", erases, step(r.previousCluster, previousCluster.clearFirstHost)},
-		{"Restore the snapshot on the first server", changes, r.startRestoredServer},
-		{"Bypass the admission webhooks", changes, r.watched(stall.API, r.bypassUsersWebhooks)},
-		openCluster,
-		{"Delete the snapshot's stale Machines and Nodes, and start the workers", changes, r.watched(stall.Cluster, r.removeStaleObjects)},
-		install,
-		{
-			"Hand the cluster over to its providers, which erase the other previous servers. The recovery can no longer be canceled",
-			erases, r.watched(stall.Cluster, r.handOverRecovery),
-		},
-		addHosts, replaceKey, awaitCluster, enableWebhooks, erasePrevious, backUp, revokeKeys,
 	}
 	switch r.mode {
 	case creation:
@@ -107,20 +91,36 @@ func (r *run) phases() (description string, _ []phase) {
 	case backupOnly:
 		return "back up the cluster", []phase{checkAPI, compare, backUpAtOnce, limitVXLAN, revokeKeys}
 	case recoveryEnd:
-		return "end the recovery of the cluster", []phase{checkAPI, enableWebhooks, erasePrevious, backUpAtOnce, limitVXLAN, revokeKeys}
-	case recovery:
+		return "end the recovery of the cluster", slices.Concat([]phase{checkRecovery}, r.recoveryPhases(), []phase{
+			{backUp.title, changes, r.endRecovery(r.backUpAtOnce)}, limitVXLAN, revokeKeys,
+		})
+	case newRecovery:
 		return "recover the cluster", slices.Concat([]phase{
 			{"Read the snapshot, and select its backup", checks, r.selectBackup},
 			checkHosts,
 			checkNetwork,
 			{"Check the previous servers, the K3s version and the tools", checks, r.planRecovery},
-			reserveHosts, writeKeys,
-		}, restore)
+			reserveHosts,
+			{writeKeys.title, changes, r.writeAttempt},
+		}, r.recoveryPhases(), endRecovery)
 	case resumedRecovery:
-		return "resume the recovery of the cluster", slices.Concat([]phase{checkHosts, checkResumable, reserveHosts, resumeKey}, restore)
+		return "resume the recovery of the cluster", slices.Concat([]phase{checkRecovery, checkHosts, reserveHosts, resumeKey}, r.recoveryPhases(), endRecovery)
 	default:
-		return "cancel the recovery of the cluster", r.cancellationPhases()
+		return "cancel the recovery of the cluster", slices.Concat([]phase{checkRecovery}, r.recoveryPhases())
 	}
+}
+
+// recoveryPhases returns the outline of the recovery. Its first phase runs all steps, because the recovery plans their order itself.
+func (r *run) recoveryPhases() (phases []phase) {
+	for _, stage := range r.recovery.Outline() {
+		next := phase{stage.Title, changes, func(context.Context) error { return nil }}
+		if stage.Erases {
+			next.effect = erases
+		}
+		phases = append(phases, next)
+	}
+	phases[0].run = r.runRecovery
+	return phases
 }
 
 func printPhases(w io.Writer, description string, phases []phase) {
@@ -131,27 +131,5 @@ func printPhases(w io.Writer, description string, phases []phase) {
 			mark = " (ERASES DATA)"
 		}
 		fmt.Fprintf(w, "%3d. %s%s\n", i+1, p.title, mark)
-	}
-}
-
-// cancellationPhases returns the steps of --cancel-recovery, which share one canceler.
-func (r *run) cancellationPhases() []phase {
-	c := &canceler{
-		name: r.name, blueprint: r.blueprint, hosts: r.hosts, readBackup: r.readBackup,
-		files: r.files, access: r.access, reservations: r.reservations, progress: r.progress,
-		result: &canceled{Cluster: r.name, Started: []string{}},
-	}
-	check := func(ctx context.Context) error {
-		err := c.checkCancelable(ctx)
-		r.hosts = c.hosts // The end of the command disconnects them.
-		r.outcome = c.result
-		return err
-	}
-	return []phase{
-		{"Check that the recovery can be canceled", checks, check},
-		{"Stop the workers, and erase the restored server", erases, c.eraseAttempt},
-		{"Move the previous data back, and start the previous servers and the workers", changes, c.startPreviousCluster},
-		{"Revoke the SSH key that the recovery has generated", changes, c.revokeAttemptKeys},
-		{"Retire the recovery's backups", changes, c.retireBackups},
 	}
 }

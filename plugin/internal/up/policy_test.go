@@ -20,7 +20,6 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts"
-	"github.com/capk3s/capk3s/plugin/internal/target"
 	"github.com/capk3s/capk3s/plugin/internal/up/livecluster"
 	"github.com/capk3s/capk3s/test/envtest"
 	"github.com/capk3s/capk3s/test/tier"
@@ -154,7 +153,7 @@ func TestPolicy_RefusesTheDeletionOfAServerThatCannotBeReplaced(t *testing.T) {
 	require.Error(t, dryRunAs(t, "system:serviceaccount:flux-system:kustomize-controller").Delete(ctx, server))
 	stale := &metav1.PartialObjectMetadata{ObjectMeta: server.ObjectMeta}
 	stale.SetGroupVersionKind(clusterv1.GroupVersion.WithKind("Machine"))
-	require.NoError(t, staleObjects{client: &target.Management{Client: env.Client}}.forceDelete(ctx, stale), "a recovery or a move")
+	require.NoError(t, livecluster.ForceDelete(ctx, env.Client, stale), "a recovery or a move")
 }
 
 func TestPolicy_KeepsTheWorkingServersWhileOneIsBeingDeleted(t *testing.T) {

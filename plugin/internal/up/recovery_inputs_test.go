@@ -17,7 +17,6 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/snapshot"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -25,7 +24,6 @@ import (
 	"github.com/capk3s/capk3s/plugin/internal/up/clusterspec"
 	"github.com/capk3s/capk3s/plugin/internal/up/files"
 	"github.com/capk3s/capk3s/plugin/internal/up/livecluster"
-	"github.com/capk3s/capk3s/test/envtest"
 	"github.com/capk3s/capk3s/test/snapshotfile"
 	"github.com/capk3s/capk3s/test/taskhost"
 	"github.com/capk3s/capk3s/test/tier"
@@ -118,16 +116,7 @@ func TestUp_RestoresNoServerThatIsOlderThanAKeptWorker(t *testing.T) {
 	const previous = "v1.35.9+k3s1"
 	s := newSite(t, 2)
 	s.up(s.editManifest(clusterspec.DefaultVersion, previous) + "--servers pi1 --workers pi2")
-	s.join(2, s.secret("lab-ca")[corev1.TLSCertKey])
-	id, cluster := strings.TrimSpace(s.hosts[1].Read(claimFile)), &clusterv1.Cluster{}
-	require.NoError(t, env.Client.Get(t.Context(), s.key("lab"), cluster))
-	env.Create(t, &infrav1.KThreesSSHMachine{
-		Namespace: s.namespace, Name: "worker", Labels: map[string]string{clusterv1.ClusterNameLabel: "lab"},
-		Spec: infrav1.KThreesSSHMachineSpec{Pool: "lab-workers", Host: "pi2", ProviderID: id},
-	}, envtest.Machine(cluster, "worker", func(m *clusterv1.Machine) {
-		m.Spec.ProviderID = id
-		m.Spec.InfrastructureRef = clusterv1.ContractVersionedObjectReference{APIGroup: infrav1.GroupVersion.Group, Kind: infrav1.MachineKind, Name: "worker"}
-	}))
+	s.addWorker(2, "pi2")
 	s.up("")
 	s.write("snapshot", s.snapshot())
 	// The worker is then upgraded in place.

@@ -26,6 +26,7 @@ import (
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts/claim"
+	"github.com/capk3s/capk3s/plugin/internal/cli"
 	"github.com/capk3s/capk3s/plugin/internal/up/files"
 	"github.com/capk3s/capk3s/test/envtest"
 	"github.com/capk3s/capk3s/test/snapshotfile"
@@ -62,6 +63,7 @@ func TestUp_RecoversOnlyWithConsentAndErasesNothingFirst(t *testing.T) {
 	staleMachine := envtest.Machine(cluster, "stale", func(m *clusterv1.Machine) { m.Finalizers = []string{clusterv1.MachineFinalizer} })
 	env.Create(t, staleMachine)
 	s.hosts[0].Write(volumeFile, "the only copy")
+	s.hosts[0].Write(databaseFile, "the newest data")
 	snapshot := s.snapshot()
 	s.write("snapshot", snapshot)
 	s.write("foreign", snapshotfile.Save(t, false, s.bootstrapData("different", true)))
@@ -70,7 +72,7 @@ func TestUp_RecoversOnlyWithConsentAndErasesNothingFirst(t *testing.T) {
 	const hosts, recovery = "--servers pi1,pi2,pi3 ", "--servers pi1,pi2,pi3 --snapshot ./snapshot --erase-hosts"
 	assert.Contains(t, s.refuse(recovery), "a server responds")
 	s.running.Store(false)
-	assert.Regexp(t, "(?s)systemctl enable --now k3s.*including their volumes: pi1, pi2, pi3.", s.refuse(hosts+"--snapshot ./snapshot"))
+	assert.Regexp(t, "(?s)systemctl enable --now k3s.*may be newer than the snapshot: pi1, pi2, pi3.", s.refuse(hosts+"--snapshot ./snapshot"))
 	assert.Contains(t, s.refuse(hosts+"--snapshot ./foreign --erase-hosts"), "not saved with the token")
 	assert.Contains(t, s.refuse(hosts+"--snapshot ./truncated --erase-hosts"), "checksum is wrong")
 	assert.Contains(t, s.refuse(hosts+"--snapshot mistyped --erase-hosts"), "has no bucket")
@@ -80,7 +82,8 @@ func TestUp_RecoversOnlyWithConsentAndErasesNothingFirst(t *testing.T) {
 		"Deleting the stale objects",
 	} {
 		s.interrupt(recovery, step)
-		require.True(t, s.hasContent(1, "the only copy"), step)
+		require.Equal(t, "the only copy", s.hosts[0].Read(volumeFile), step)
+		require.True(t, s.hasContent(1, "the newest data"), step)
 	}
 	assert.Contains(t, s.refuse(hosts), "unfinished recovery")
 	assert.NotEqual(t, previousClaim, s.hosts[0].Read(claimFile))
@@ -92,9 +95,10 @@ func TestUp_RecoversOnlyWithConsentAndErasesNothingFirst(t *testing.T) {
 	s.interrupt(recovery, "Handing")
 	assert.Contains(t, s.refuse("--cancel-recovery"), "can no longer be canceled")
 	s.interrupt(recovery, "Erasing the previous server's data")
-	require.True(t, s.hasContent(1, "the only copy"))
+	require.True(t, s.hasContent(1, "the newest data"))
 	s.up(recovery)
-	assert.False(t, s.hasContent(1, "the only copy"))
+	assert.False(t, s.hasContent(1, "the newest data"))
+	assert.Equal(t, "the only copy", s.hosts[0].Read(volumeFile))
 	for _, stale := range []client.Object{staleNode, staleMachine} {
 		assert.True(t, apierrors.IsNotFound(env.Client.Get(t.Context(), client.ObjectKeyFromObject(stale), stale)), stale.GetName())
 	}
@@ -172,7 +176,7 @@ func TestUp_BypassesAdmissionWebhooksUntilARecoveryEnds(t *testing.T) {
 	s := newSite(t, 2)
 	s.up("-f ./lab.yaml --servers pi1,pi2")
 	s.join(2, s.secret("lab-ca")[corev1.TLSCertKey])
-	s.hosts[0].Write(volumeFile, "the only copy")
+	s.hosts[0].Write(databaseFile, "the only copy")
 	s.write("snapshot", s.snapshot())
 	s.running.Store(false)
 	const recovery = "--erase-hosts --snapshot ./snapshot"
@@ -235,9 +239,10 @@ func TestUp_BypassesAdmissionWebhooksUntilARecoveryEnds(t *testing.T) {
 	assert.Contains(t, s.refuse(""), "unfinished recovery")
 	s.interrupt(recovery, "Enabling the admission")
 	s.routes.Delete("192.0.2.12:22")
-	assert.Contains(t, s.refuse(recovery), "end it with: clusterctl k3s up lab")
 	require.True(t, s.hasContent(1, "the only copy"))
-	assert.Contains(t, s.up(""), "enough to recover it")
+	output, err := s.upUntil("", "")
+	require.ErrorIs(t, err, cli.ErrNegativeResult, output)
+	assert.Regexp(t, "(?s)Host pi2 is away.*enough to recover it", output)
 	assert.False(t, s.hasContent(1, "the only copy"))
 	env.Refresh(t, webhook)
 	assert.Empty(t, webhook.Webhooks[0].MatchConditions)

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
 	"github.com/capk3s/capk3s/hack/checkout"
@@ -87,15 +88,19 @@ func (s *site) loseCluster(stopAt string) {
 	require.ErrorContains(s.t, err, "interrupted")
 }
 
-// releasedSite returns a site with the files that a release has left.
-func releasedSite(t *testing.T, version, state string) *site {
+func readFixture(t *testing.T, version, state string) (files stored) {
 	content, err := os.ReadFile(fixtureFile(version, state))
 	require.NoError(t, err)
-	var files stored
 	require.NoError(t, yaml.Unmarshal(content, &files))
+	return files
+}
+
+// releasedSite returns a site with the files that a release has left.
+func releasedSite(t *testing.T, version, state string) *site {
+	files := readFixture(t, version, state)
 	s := newSite(t, 1)
 	s.namespace = files.Namespace
-	require.NoError(t, env.Client.Create(t.Context(), &corev1.Namespace{Name: s.namespace}))
+	require.NoError(t, client.IgnoreAlreadyExists(env.Client.Create(t.Context(), &corev1.Namespace{Name: s.namespace})))
 	for name, content := range files.Computer {
 		s.write(name, string(content))
 	}
@@ -138,7 +143,35 @@ func TestUp_ContinuesTheCommandsOfEachRelease(t *testing.T) {
 				}
 				s.addNode("pi1", s.hosts[0], corev1.Taint{Key: files.RecoveryTaint, Effect: corev1.TaintEffectNoSchedule})
 				assert.Contains(t, s.up(releasedRecovery), "is ready, and manages itself")
+				if release.Version != "v0.9.0" || state == "stopping" {
+					assert.Equal(t, "the only copy", s.hosts[0].Read(volumeFile))
+				}
+			})
+			if release.Version == "v0.9.0" && state == "restored" {
+				continue
+			}
+			t.Run(release.Version+" "+state+" canceled", func(t *testing.T) {
+				s := releasedSite(t, release.Version, state)
+				s.running.Store(false)
+				assert.Contains(t, s.up("--cancel-recovery"), "previous data on pi1.")
+				assert.Equal(t, "the only copy", s.hosts[0].Read(volumeFile))
 			})
 		}
+	}
+}
+
+func TestUp_KeepsTheVolumesThatV0100HasSetAsideInANewAttempt(t *testing.T) {
+	tier.Extended(t)
+	t.Parallel()
+	for _, wasHandedOver := range []bool{false, true} {
+		s := releasedSite(t, "v0.10.0", "restored")
+		h := s.hosts[0]
+		if wasHandedOver {
+			h.Remove(hostops.OwnDirectory + "/attempts")
+			h.Remove(files.RecoveryDropIn)
+		}
+		s.running.Store(false)
+		s.interrupt(releasedRecovery+" --version v1.36.6+k3s1", "Installing K3s")
+		assert.Equal(t, "the only copy", h.Read(volumeFile), wasHandedOver)
 	}
 }

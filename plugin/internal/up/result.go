@@ -4,10 +4,12 @@ import (
 	"bufio"
 	"fmt"
 	"io"
+	"strings"
 
 	"github.com/capk3s/capk3s/plugin/internal/command/backup"
 	"github.com/capk3s/capk3s/plugin/internal/output"
 	"github.com/capk3s/capk3s/plugin/internal/up/access"
+	"github.com/capk3s/capk3s/plugin/internal/up/recovery"
 )
 
 // result is the output of "up".
@@ -25,6 +27,9 @@ type result struct {
 	// Access is nil if kubectl reaches the API with the kubeconfig alone.
 	Access *access.APIAccess `json:"access,omitempty"`
 
+	// Findings is empty unless the command has recovered the cluster.
+	recovery.Findings
+
 	// ready is false if the command has not waited for the cluster.
 	ready bool
 }
@@ -32,8 +37,14 @@ type result struct {
 // Text implements [cli.TextPrinter].
 func (r *result) Text(to io.Writer) error {
 	w := bufio.NewWriter(to)
-	if r.ready {
+	switch {
+	case len(r.Problems) > 0:
+		fmt.Fprintf(w, "Cluster %s is recovered, but is NOT complete:\n- %s\n\n", r.Cluster, strings.Join(r.Problems, "\n- "))
+	case r.ready:
 		fmt.Fprintf(w, "Cluster %s is ready, and manages itself.\n\n", r.Cluster)
+	}
+	if len(r.KeptDirectories) > 0 {
+		fmt.Fprintf(w, "These directories are kept:\n- %s\n\n", strings.Join(r.KeptDirectories, "\n- "))
 	}
 	if r.Snapshot != "" {
 		fmt.Fprintf(w, "Keep these files and their passphrase or key outside the cluster. Together, they are enough to recover it:\n"+

@@ -13,6 +13,7 @@ import (
 	"github.com/capk3s/capk3s/plugin/internal/up/livecluster"
 	"github.com/capk3s/capk3s/plugin/internal/up/members"
 	"github.com/capk3s/capk3s/plugin/internal/up/preflight"
+	"github.com/capk3s/capk3s/plugin/internal/up/recovery"
 )
 
 // run is one call of "up".
@@ -32,8 +33,8 @@ type run struct {
 	// endpointOwner is the server whose own address is the endpoint of a new cluster, or empty.
 	endpointOwner string
 
-	// source is the snapshot of --snapshot, or the zero value.
-	source snapshotSource
+	// recovery is used by the modes that recover or cancel.
+	recovery *recovery.Recovery
 
 	// client is set once the cluster has a kubeconfig.
 	client *target.Management
@@ -58,6 +59,14 @@ type run struct {
 	outcome cli.TextPrinter
 }
 
+// end also closes the logins that only the recovery has.
+func (r *run) end() {
+	r.session.end()
+	if r.recovery != nil {
+		r.recovery.Close()
+	}
+}
+
 // up runs the phases of the mode. With --dry-run, it prints them, runs only the checks, and writes a new cluster's manifest.
 func (r *run) up(ctx context.Context, manifest io.Writer) error {
 	if !r.dryRun {
@@ -68,6 +77,7 @@ func (r *run) up(ctx context.Context, manifest io.Writer) error {
 	if err := r.resolveHosts(ctx); err != nil {
 		return err
 	}
+	r.recovery = r.newRecovery()
 	if err := r.load(ctx); err != nil {
 		return err
 	}

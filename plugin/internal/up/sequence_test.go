@@ -277,12 +277,21 @@ func (w *world) remove(u *user) error {
 	return nil
 }
 
-// finish requires that the newest files recover each cluster that works, and that "down" then leaves all hosts unused.
+// finish requires that each recovery can end, that the newest files recover each cluster that works, and that "down"
+// then leaves all hosts unused.
 func (w *world) finish() {
 	for _, h := range w.hosts {
 		h.reconnect()
 	}
 	for _, u := range w.users {
+		if strings.Contains(u.unfinished, "--snapshot") {
+			if w.cancel(u); u.unfinished != "" {
+				output, err := w.up(u, u.unfinished, 0, nil)
+				require.NoError(w.t, err, "the recovery can be neither canceled nor finished:\n%s", output)
+				u.unfinished = ""
+			}
+			w.checkInvariants()
+		}
 		if u.unfinished == "" && len(u.backups()) > 0 && w.works(u) {
 			output, err := w.up(u, "", 0, nil)
 			require.NoError(w.t, err, output)

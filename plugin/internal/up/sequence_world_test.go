@@ -6,6 +6,7 @@ import (
 	"io"
 	"math/rand/v2"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -23,6 +24,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/plugin/internal/cli"
+	"github.com/capk3s/capk3s/plugin/internal/etcdsnapshot"
 	"github.com/capk3s/capk3s/plugin/internal/up/files"
 	"github.com/capk3s/capk3s/plugin/internal/up/livecluster"
 	"github.com/capk3s/capk3s/test/taskhost"
@@ -209,8 +211,6 @@ func (w *world) up(u *user, arguments string, line int, meanwhile func() (interr
 // react does what K3s and the providers would have done when the command prints a text.
 func (w *world) react(u *user, arguments, text string) {
 	switch {
-	case strings.Contains(text, "Wrote the cluster's keys") && strings.Contains(arguments, "--erase-hosts"):
-		w.consent(u)
 	case strings.Contains(text, "Started the first server"), strings.Contains(text, "Waiting for the API"):
 		w.observe(u)
 	case strings.Contains(text, "The API is reachable"):
@@ -255,7 +255,7 @@ func (w *world) observe(u *user) {
 	}
 }
 
-// consent allows the loss of all volumes that the user's cluster has now.
+// consent allows the loss of all volumes that the user's cluster has now. Only "down" has it.
 func (w *world) consent(u *user) {
 	for content := range w.volumes {
 		if strings.HasPrefix(content, u.namespace+" ") {
@@ -274,7 +274,7 @@ func (w *world) erase(h *worldHost) {
 
 func (w *world) reinstall(h *worldHost) {
 	w.erase(h)
-	h.Host.Run("rm", "-rf", hostops.OwnDirectory, taskhost.DataDir)
+	h.Host.Run("rm", "-rf", hostops.OwnDirectory, "/var/lib/cluster-api-k3s-volumes", taskhost.DataDir)
 	h.Write(authorizedKeys, w.userKey.Line)
 }
 
@@ -295,8 +295,8 @@ func (w *world) registerNodes(u *user) {
 func (w *world) actAsProviders(u *user) {
 	for _, object := range u.liveHosts() {
 		if h, recorded := w.host(object.Name), claim.Of(&object); h.isReachable() && recorded.Phase == claim.Released && recorded.ID == h.claim() {
-			require.NotContains(w.t, w.volumes, h.read(volumeFile), "%s was released without consent", h.name)
-			w.erase(h)
+			_, _ = h.Run(hostops.CleanupReleased(u.namespace, recorded))
+			require.Empty(w.t, h.claim())
 		}
 	}
 	u.actAsProviders()
@@ -312,8 +312,16 @@ func (w *world) actAsProviders(u *user) {
 		h.Write("/test/state", "active\n")
 		if object.Spec.Pool == "lab-workers" {
 			h.Remove(databaseFile)
+			u.deleteMachine(object.Status.Machine)
+			u.createWorker(object.Status.Machine, h.name, h.claim())
 		} else {
 			h.Write(databaseFile, h.claim())
+		}
+	}
+	u.actAsProviders()
+	for _, h := range w.hosts {
+		if w.ownerOf(h) == u {
+			_, _ = h.Run(hostops.ReturnVolumes(h.claim(), []string{filepath.Dir(volumeFile)}))
 		}
 	}
 }
@@ -354,7 +362,15 @@ func (w *world) checkInvariants() {
 func (w *world) checkNewestFiles(u *user) {
 	b := u.newestBackup()
 	require.Equal(w.t, u.token(), b.ServerToken(w.t.Context()))
-	require.Equal(w.t, files.SnapshotBeside(b.File), u.newestSnapshot())
+	directory := u.clusterFiles()
+	defer directory.Close()
+	snapshot, err := directory.TemporaryFile(func(to io.Writer) error {
+		return directory.Vault.Decrypt(w.t.Context(), files.SnapshotBeside(b.File), to, io.Discard)
+	})
+	require.NoError(w.t, err)
+	content, err := etcdsnapshot.Read(snapshot)
+	require.NoError(w.t, err)
+	require.NotNil(w.t, content.Open(u.token()), "the newest backup's token does not open its snapshot")
 	for _, object := range b.Hosts {
 		h, key := w.host(object.Name), files.PublicKeyOf(b.Data(object.Spec.SecretName, infrav1.PrivateKeyKey))
 		require.True(w.t, w.ownerOf(h) != u || w.accepts(h, key), "the key in the newest backup does not log in to %s", h.name)
@@ -384,4 +400,5 @@ func (u *user) deleteMachine(name string) {
 		err = env.Client.Delete(u.t.Context(), machine)
 	}
 	require.NoError(u.t, client.IgnoreNotFound(err))
+	require.NoError(u.t, client.IgnoreNotFound(env.Client.Delete(u.t.Context(), &infrav1.KThreesSSHMachine{Namespace: u.namespace, Name: name})))
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/capk3s/capk3s/internal/remote/sshclient"
 	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/plugin/internal/backupfile"
 	"github.com/capk3s/capk3s/plugin/internal/cli"
 	"github.com/capk3s/capk3s/plugin/internal/command/backup"
 	"github.com/capk3s/capk3s/plugin/internal/openssh"
@@ -41,8 +42,6 @@ type session struct {
 	saved *backup.Saved
 
 	hosts access.Hosts
-	// firstBackup has been read before the mode was selected, and is nil once [session.readBackup] has returned it.
-	firstBackup *files.Blueprint
 }
 
 // systems are the parts that tests replace.
@@ -132,13 +131,27 @@ func (s *session) connectToCluster(namespace string) (*target.Management, error)
 
 // readBackup reads a backup that the command works with.
 func (s *session) readBackup(ctx context.Context, file string) (*files.Blueprint, error) {
-	if b := s.firstBackup; b != nil && b.File == file {
-		s.firstBackup = nil
-		return b, nil
-	}
 	b, err := s.files.ReadBackup(ctx, file, s.progress)
 	if err == nil {
 		s.access.AddServersToRoute(b)
 	}
 	return b, err
+}
+
+// readNewest returns the newest intact backup that "up" has written, or else that of --backup. It returns nil if there is no such file.
+func (s *session) readNewest(ctx context.Context) (*files.Blueprint, error) {
+	own, _, err := s.files.ListBackups()
+	if s.backupFile != "" {
+		own = append(own, s.backupFile)
+	}
+	if err != nil || len(own) == 0 {
+		return nil, err
+	}
+	for ; ; own = own[1:] {
+		b, err := s.readBackup(ctx, own[0])
+		if _, isDamaged := errors.AsType[backupfile.DamagedError](err); len(own) == 1 || !isDamaged {
+			return b, err
+		}
+		s.progress.Warn("%s is damaged, and is skipped. If it has the only copy of a rotated token, back up the cluster now. Then delete it", own[0])
+	}
 }

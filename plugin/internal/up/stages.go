@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/capk3s/capk3s/plugin/internal/up/monitor"
+	"github.com/capk3s/capk3s/plugin/internal/up/recovery"
 	"github.com/capk3s/capk3s/plugin/internal/up/stall"
 )
 
@@ -33,7 +34,7 @@ func wayOut(m mode, name string) func(stall.Evidence) string {
 		case e.IsAlone:
 			return "A resumed creation keeps its manifest. To start over with a different one, first erase the hosts with: clusterctl k3s down " + name
 		case m.recovers() && e.Stage < stall.Cluster:
-			return "To return to the previous servers instead, run: " + cancelCommand(name)
+			return "To return to the previous servers instead, run: " + recovery.CancelCommand(name)
 		case e.Stage == stall.Cluster:
 			return "The cluster manages itself, so also correct its KThreesControlPlane or KThreesConfigTemplate with kubectl"
 		case m == resumedCreation:

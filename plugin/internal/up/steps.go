@@ -82,14 +82,6 @@ func (r *run) keyStore() members.KeyStore {
 	return members.KeyStore{Name: r.name, Blueprint: r.blueprint, Hosts: r.hosts, Client: r.client, Progress: r.progress}
 }
 
-func (r *run) previousCluster() previousCluster {
-	return previousCluster{blueprint: r.blueprint, hosts: r.hosts, progress: r.progress}
-}
-
-func (r *run) snapshotReader() snapshotReader {
-	return snapshotReader{name: r.name, backupFile: r.backupFile, source: &r.source, readBackup: r.readBackup, files: r.files, progress: r.progress}
-}
-
 func (r *run) snapshotCopier() snapshotCopier {
 	return snapshotCopier{hosts: r.hosts, access: r.access, progress: r.progress}
 }

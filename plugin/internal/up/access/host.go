@@ -213,8 +213,13 @@ func (h *Host) Download(ctx context.Context, path string, to io.Writer) (err err
 
 // ErasePrevious erases the data that a recovery has set aside, and waits until it is gone.
 func (h *Host) ErasePrevious(ctx context.Context) error {
+	return h.Repeat(ctx, hostops.ErasePrevious())
+}
+
+// Repeat performs a script until it no longer reports a running job.
+func (h *Host) Repeat(ctx context.Context, script string) error {
 	for {
-		if err := h.Perform(ctx, hostops.ErasePrevious()); err != nil || !h.Report.Running {
+		if err := h.Perform(ctx, script); err != nil || !h.Report.Running {
 			return err
 		}
 	}

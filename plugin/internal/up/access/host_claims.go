@@ -6,8 +6,6 @@ import (
 	"net"
 	"slices"
 
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/existinghosts/claim"
 	"github.com/capk3s/capk3s/plugin/internal/up/files"
@@ -15,12 +13,7 @@ import (
 
 // StaysWorkerIn reports whether a host stays a worker with its Machine from the backup, and so keeps its volumes.
 func (h *Host) StaysWorkerIn(b *files.Blueprint) bool {
-	machine := b.MachineWith(h.Report.Claim)
-	if machine == nil || h.Server || machine.Spec.Host != h.Name {
-		return false
-	}
-	_, wasServer := machine.Labels[clusterv1.MachineControlPlaneLabel]
-	return !wasServer
+	return !h.Server && slices.Contains(b.WorkerClaims(), h.Report.Claim)
 }
 
 // IsReleasedBy reports whether an unfinished recovery may erase the host's current claim.
@@ -31,6 +24,11 @@ func (h *Host) IsReleasedBy(b *files.Blueprint) bool {
 	}
 	recorded := claim.Of(object)
 	return recorded.Phase == claim.Released && recorded.ID == h.Report.Claim
+}
+
+// HasLoginOf reports whether an object has the host's address and user.
+func (h *Host) HasLoginOf(object *infrav1.KThreesSSHHost) bool {
+	return h.Spec.Address == object.Spec.Address && files.UserOf(h.Spec) == files.UserOf(object.Spec)
 }
 
 // ObjectIn returns the object of a host. It keeps the settings of an existing one, which may be nil.
@@ -75,6 +73,11 @@ func (h *Host) HasAttempt() bool { return slices.Contains(h.Attempts, h.Report.C
 // BelongsTo reports whether the host has a claim of the cluster. The backup may be older than that claim, so the CA also counts.
 func (h *Host) BelongsTo(b *files.Blueprint) bool {
 	return h.Report.Claim != "" && (b.MachineWith(h.Report.Claim) != nil || h.hasCAOf(b))
+}
+
+// HasUnclaimedDataOf reports whether the cluster's data directory has survived a reinstallation of the host's system.
+func (h *Host) HasUnclaimedDataOf(b *files.Blueprint) bool {
+	return h.Report.Claim == "" && !h.HasPrevious && h.hasCAOf(b)
 }
 
 // hasCAOf also compares the host's assignment, because users can give several clusters the same CAs, or CAs with the same root.

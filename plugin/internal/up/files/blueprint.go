@@ -134,6 +134,9 @@ func (b *Blueprint) findWorkers(
 	}
 }
 
+// QualifiedName returns NAMESPACE/NAME, under which hosts keep the cluster's volumes.
+func (b *Blueprint) QualifiedName() string { return b.Cluster.Namespace + "/" + b.Cluster.Name }
+
 // ServerPool returns the pool of the servers' hosts.
 func (b *Blueprint) ServerPool() string { return b.serverTemplate.Spec.Template.Spec.Pool }
 
@@ -159,6 +162,16 @@ func (b *Blueprint) MachineWith(claim string) *infrav1.KThreesSSHMachine {
 		}
 	}
 	return nil
+}
+
+// WorkerClaims returns the claims of the workers.
+func (b *Blueprint) WorkerClaims() (claims []string) {
+	for _, machine := range b.SSHMachines {
+		if _, isServer := machine.Labels[clusterv1.MachineControlPlaneLabel]; !isServer && machine.Spec.ProviderID != "" {
+			claims = append(claims, machine.Spec.ProviderID)
+		}
+	}
+	return claims
 }
 
 // OwnHosts omits the hosts of other clusters in the namespace, which a backup has too.

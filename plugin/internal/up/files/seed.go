@@ -70,15 +70,20 @@ func (b *Blueprint) GenerateKeys(ctx context.Context) (*initialization.Record, e
 	if err := certs.ReconcileKubeconfig(ctx, certs.KubeconfigInput{Keeper: keeper, Certificates: authorities}); err != nil {
 		return nil, err
 	}
-	secrets := &corev1.SecretList{}
-	err = store.List(ctx, secrets)
-	for i := range secrets.Items {
-		err = cmp.Or(err, b.Put(&secrets.Items[i]))
-	}
 	fingerprints := authorities.Fingerprints()
 	fingerprints[certs.CAHashKey] = authorities.CAHash()
 	record := &initialization.Record{FirstTime: now(), Network: clusternetwork.OfCluster(b.Cluster), Certificates: fingerprints}
-	return record, cmp.Or(err, b.Reload())
+	return record, b.PutSecretsOf(ctx, store)
+}
+
+// PutSecretsOf takes over the Secrets of a client from [Blueprint.Store].
+func (b *Blueprint) PutSecretsOf(ctx context.Context, store client.Client) error {
+	secrets := &corev1.SecretList{}
+	err := store.List(ctx, secrets)
+	for i := range secrets.Items {
+		err = cmp.Or(err, b.Put(&secrets.Items[i]))
+	}
+	return cmp.Or(err, b.Reload())
 }
 
 func now() metav1.Time { return metav1.NewTime(time.Now().Truncate(time.Second)) }

@@ -51,7 +51,7 @@ func AwaitReady(ctx context.Context, m *target.Management, name string, hosts ac
 		if delayed := cmp.Or(live.controlPlaneProblem(), live.missingMachines(), waitingHost, live.healthProblem()); delayed != nil {
 			return delayed
 		}
-		if err := live.checkVolumes(ctx); err != nil {
+		if err := live.CheckVolumes(ctx); err != nil {
 			return err
 		}
 		if problem := providers.Confirm(ctx, live.Cluster); problem != "" {

@@ -7,9 +7,9 @@ import (
 	"github.com/capk3s/capk3s/internal/localvolume"
 )
 
-// checkVolumes returns an error while the operator returns a kept volume to its host's new Node. A volume that is lost or away does not
+// CheckVolumes returns an error while the operator returns a kept volume to its host's new Node. A volume that is lost or away does not
 // count, because waiting cannot help it.
-func (l *State) checkVolumes(ctx context.Context) error {
+func (l *State) CheckVolumes(ctx context.Context) error {
 	found, err := localvolume.Inspect(ctx, l.Client, l.Client, l.Cluster)
 	if err != nil || len(found.Waiting) == 0 {
 		return err

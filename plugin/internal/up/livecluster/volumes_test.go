@@ -28,11 +28,11 @@ func TestCheckVolumes_WaitsForAKeptVolumeButNotForALostOne(t *testing.T) {
 	}
 	c := fake.NewClientBuilder().WithScheme(target.Scheme()).WithObjects(machine, volume).Build()
 	live := &State{Scope: &target.Scope{Client: &target.Management{Client: c}, Cluster: &clusterv1.Cluster{Namespace: "own", Name: "lab"}}}
-	require.NoError(t, live.checkVolumes(t.Context()))
+	require.NoError(t, live.CheckVolumes(t.Context()))
 
 	host := &infrav1.KThreesSSHHost{Namespace: "own", Name: "pi1"}
 	host.Status.State = infrav1.HostClaimed
 	host.Status.KeptVolumes = infrav1.KeptVolumes{Cluster: "own/lab", Directories: []string{"/storage/orders"}}
 	require.NoError(t, c.Create(t.Context(), host))
-	require.ErrorContains(t, live.checkVolumes(t.Context()), "local volumes are being returned to their Pods: Waiting for a Node on host pi1")
+	require.ErrorContains(t, live.CheckVolumes(t.Context()), "local volumes are being returned to their Pods: Waiting for a Node on host pi1")
 }

@@ -97,9 +97,18 @@ func (hc HostChecks) checkHost(h *access.Host) error {
 	mayBeNewer := hc.Purpose != ForCreation && hc.Purpose != ForRecovery && files.Named(b.Hosts, h.Name) != nil && len(h.ServerCA) == 0
 	isAttempt := h.HasAttemptOf(b) || (hc.Newest != nil && h.HasAttemptOf(hc.Newest))
 	hasOwnDataAside := isAttempt && h.HasPrevious
+	isRecovery := hc.Purpose == ForRecovery || b.Snapshot() != ""
+	hasSurvivingDisk := hc.Purpose != ForCreation && h.HasUnclaimedDataOf(b)
 	mayBeOwn := h.BelongsTo(b) || h.IsReleasedBy(b) || mayBeNewer || isAttempt
 	switch {
-	case h.Report.Claim == "" && h.Report.Failure != "" && !hasOwnDataAside:
+	case h.Report.Claim == "" && h.Report.Volumes.Cluster != "" && h.Report.Volumes.Cluster != b.QualifiedName():
+		const keepsVolumes = "it keeps local volumes for cluster %s. Use the host for that cluster, or delete these directories: %s"
+		return fmt.Errorf(keepsVolumes, h.Report.Volumes.Cluster, strings.Join(h.Report.Volumes.Directories, ", "))
+	case hasSurvivingDisk && !isRecovery:
+		const hasSurvived = "it has no claim, but its disk still has data of this cluster, which may include the only copy of its volumes. " +
+			"Save what you need, and then free the host: %s"
+		return fmt.Errorf(hasSurvived, access.FreeHostProcedure)
+	case h.Report.Claim == "" && h.Report.Failure != "" && !hasOwnDataAside && !hasSurvivingDisk:
 		return errors.New(h.Report.Failure)
 	case h.Report.Claim != "" && !mayBeOwn:
 		const hasData = "it has the data of machine %s. To continue with that cluster, use its backup. To erase the host, see %s"

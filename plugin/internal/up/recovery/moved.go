@@ -1,4 +1,4 @@
-package up
+package recovery
 
 import (
 	"context"
@@ -40,7 +40,7 @@ func (s staleObjects) deleteMovedCluster(ctx context.Context) error {
 		// The Cluster is deleted last, so that a repeated call finds the namespace.
 		object := &metav1.PartialObjectMetadata{Namespace: cluster.Namespace, Name: own.Name}
 		object.SetGroupVersionKind(clusterv1.GroupVersion.WithKind(clusterv1.ClusterKind))
-		if err := s.forceDelete(ctx, object); err != nil {
+		if err := livecluster.ForceDelete(ctx, s.client, object); err != nil {
 			return err
 		}
 	}

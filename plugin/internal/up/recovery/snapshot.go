@@ -1,4 +1,4 @@
-package up
+package recovery
 
 import (
 	"archive/zip"
@@ -16,7 +16,7 @@ import (
 	"github.com/capk3s/capk3s/plugin/internal/etcdsnapshot"
 	"github.com/capk3s/capk3s/plugin/internal/up/access"
 	"github.com/capk3s/capk3s/plugin/internal/up/files"
-	"github.com/capk3s/capk3s/plugin/internal/up/progress"
+	"github.com/capk3s/capk3s/plugin/internal/up/stall"
 )
 
 // snapshotSource is the snapshot of a recovery.
@@ -34,6 +34,12 @@ type snapshotSource struct {
 
 	// content is nil until the snapshot has been read, and if this computer cannot download it.
 	content *etcdsnapshot.Content
+}
+
+// FindSnapshot locates the snapshot of the options, if there is one.
+func (r *Recovery) FindSnapshot() (err error) {
+	r.source, err = findSnapshot(r.Snapshot)
+	return err
 }
 
 func findSnapshot(name string) (snapshotSource, error) {
@@ -81,37 +87,27 @@ func (s snapshotSource) savedAt() time.Time {
 	return time.Unix(seconds, 0)
 }
 
-// snapshotReader reads the snapshot of a recovery into source, and finds its backup.
-type snapshotReader struct {
-	// backupFile is the value of --backup, which readBackup reads.
-	name, backupFile string
-	source           *snapshotSource
-	readBackup       func(ctx context.Context, file string) (*files.Blueprint, error)
-	files            *files.Directory
-	progress         *progress.Printer
-}
-
 // openSnapshotFile decrypts, unpacks and reads the file of --snapshot, unless that is done.
-func (s snapshotReader) openSnapshotFile(ctx context.Context) (err error) {
-	file := s.source.file
-	if s.source.content != nil {
+func (r *Recovery) openSnapshotFile(ctx context.Context) (err error) {
+	file := r.source.file
+	if r.source.content != nil {
 		return nil
 	}
-	if s.source.encrypted {
-		file, err = s.files.TemporaryFile(func(to io.Writer) error { return s.files.Vault.Decrypt(ctx, s.source.file, to, s.progress) })
+	if r.source.encrypted {
+		file, err = r.Files.TemporaryFile(func(to io.Writer) error { return r.Files.Vault.Decrypt(ctx, r.source.file, to, r.Progress) })
 		if err != nil {
 			return err
 		}
 	}
-	if err := s.readSnapshot(file); err != nil {
+	if err := r.readSnapshot(file); err != nil {
 		const incomplete = "%s is not a complete etcd snapshot: %w. Name a file such as %s-TIME%s, or copy the snapshot again"
-		return fmt.Errorf(incomplete, s.source.file, err, s.name, files.SnapshotSuffix)
+		return fmt.Errorf(incomplete, r.source.file, err, r.Name, files.SnapshotSuffix)
 	}
 	return nil
 }
 
-func (s snapshotReader) readSnapshot(name string) (err error) {
-	if name, err = s.unpack(name); err != nil {
+func (r *Recovery) readSnapshot(name string) (err error) {
+	if name, err = r.unpack(name); err != nil {
 		return err
 	}
 	file, err := os.Open(name)
@@ -119,16 +115,16 @@ func (s snapshotReader) readSnapshot(name string) (err error) {
 		return err
 	}
 	defer file.Close()
-	if s.source.size, err = etcdsnapshot.Verify(file); err != nil {
+	if r.source.size, err = etcdsnapshot.Verify(file); err != nil {
 		return err
 	}
-	s.source.database = name
-	s.source.content, err = etcdsnapshot.Read(name)
+	r.source.database = name
+	r.source.content, err = etcdsnapshot.Read(name)
 	return err
 }
 
 // unpack returns the content of a compressed snapshot as a temporary file, and any other file as it is.
-func (s snapshotReader) unpack(name string) (string, error) {
+func (r *Recovery) unpack(name string) (string, error) {
 	archive, err := zip.OpenReader(name)
 	if err != nil {
 		return name, nil //nolint:nilerr // The file is not compressed.
@@ -142,26 +138,25 @@ func (s snapshotReader) unpack(name string) (string, error) {
 		return "", err
 	}
 	defer content.Close()
-	return s.files.TemporaryFile(func(to io.Writer) error {
+	return r.Files.TemporaryFile(func(to io.Writer) error {
 		_, err := io.Copy(to, content)
 		return err
 	})
 }
 
 // copySnapshot copies a local snapshot to the first host. K3s downloads one in the bucket itself.
-func (r *run) copySnapshot(ctx context.Context) error {
-	machine, first := r.hosts.First(r.blueprint)
-	if r.source.file == "" || first.Report.Claim == machine.Spec.ProviderID {
+func (r *Recovery) copySnapshot(ctx context.Context, h *access.Host) error {
+	if r.source.file == "" {
 		return nil
 	}
-	file := r.source.file
-	if r.source.encrypted {
-		if err := r.snapshotReader().openSnapshotFile(ctx); err != nil {
-			return err
+	return r.Watch(ctx, stall.Upload, func(ctx context.Context) error {
+		file := r.source.file
+		if r.source.encrypted {
+			if err := r.openSnapshotFile(ctx); err != nil {
+				return err
+			}
+			file = r.source.database
 		}
-		file = r.source.database
-	}
-	return access.OnEach([]*access.Host{first}, func(h *access.Host) error {
-		return h.CopyFile(ctx, file, r.source.onHost, func() { r.progress.Say(h.Name, "Copying the snapshot") })
+		return h.CopyFile(ctx, file, r.source.onHost, func() { r.Progress.Say(h.Name, "Copying the snapshot") })
 	})
 }

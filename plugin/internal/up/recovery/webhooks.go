@@ -1,4 +1,4 @@
-package up
+package recovery
 
 import (
 	"context"
@@ -135,14 +135,14 @@ func setBypass(ctx context.Context, c client.Client, bypass bool, selected func(
 }
 
 // bypassOnFirstServer uses the server's own address, because a webhook can keep K3s from becoming ready, and kube-vip from its Lease.
-func (r *run) bypassOnFirstServer(ctx context.Context) error {
+func (r *Recovery) bypassOnFirstServer(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
 	b := r.blueprint
-	_, first := r.hosts.First(r.blueprint)
+	first := files.Named(b.Hosts, r.state.attempt().FirstHost)
 	address, _, _ := net.SplitHostPort(first.Spec.Address)
-	direct, err := r.connect(target.Access{
-		Kubeconfig: r.files.KubeconfigFile(), Namespace: metav1.NamespaceSystem, Timeout: cli.RequestTimeout,
+	direct, err := r.ConnectTo(target.Access{
+		Kubeconfig: r.Files.KubeconfigFile(), Namespace: metav1.NamespaceSystem, Timeout: cli.RequestTimeout,
 		Server: "https://" + net.JoinHostPort(address, b.ServerPort()), ServerName: b.Cluster.Spec.ControlPlaneEndpoint.Host,
 	})
 	if err != nil {
@@ -151,10 +151,7 @@ func (r *run) bypassOnFirstServer(ctx context.Context) error {
 	return setBypass(ctx, direct, true, isUsers)
 }
 
-func (r *run) bypassUsersWebhooks(ctx context.Context) error {
-	if err := r.connectWithKubeconfig(ctx); err != nil {
-		return err
-	}
+func (r *Recovery) bypassUsersWebhooks(ctx context.Context) error {
 	return r.await(ctx, "Bypassing the admission webhooks until the recovery has finished", func() error {
 		if r.bypassOnFirstServer(ctx) == nil {
 			return nil
@@ -164,7 +161,7 @@ func (r *run) bypassUsersWebhooks(ctx context.Context) error {
 	})
 }
 
-func (r *run) enableWebhooks(ctx context.Context) error {
+func (r *Recovery) enableWebhooks(ctx context.Context) error {
 	return r.await(ctx, "Enabling the admission webhooks", func() error {
 		return setBypass(ctx, r.client, false, func(client.Object) bool { return true })
 	})

@@ -1,4 +1,4 @@
-package up
+package recovery
 
 import (
 	"cmp"
@@ -9,7 +9,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	clusterctlv1 "sigs.k8s.io/cluster-api/cmd/clusterctl/api/v1alpha3"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
@@ -19,20 +18,20 @@ import (
 	"github.com/capk3s/capk3s/plugin/internal/up/access"
 	"github.com/capk3s/capk3s/plugin/internal/up/files"
 	"github.com/capk3s/capk3s/plugin/internal/up/livecluster"
+	"github.com/capk3s/capk3s/plugin/internal/up/stall"
 )
 
 // A snapshot contains the providers, and the cluster's objects as they were. No provider may act on those. The restored server therefore
 // registers with a taint, and K3s is stopped on the workers, so that no Node can run a provider until the objects are deleted. The taint
 // is removed last, and tells a later call whether that has happened.
 
-// removeStaleObjects deletes the snapshot's copy of the cluster, and then lets Pods run again.
-func (r *run) removeStaleObjects(ctx context.Context) error {
-	machine, first := r.hosts.First(r.blueprint)
-	stale := staleObjects{name: r.name, blueprint: r.blueprint, client: r.client}
+// deleteStale deletes the snapshot's copy of the cluster, and then lets Pods run again on the first host.
+func (r *Recovery) deleteStale(ctx context.Context, first *access.Host) error {
+	stale := r.staleObjects()
+	key := client.ObjectKey{Name: claim.NodeName(first.Name, r.state.attempt().First)}
 	isTaint := func(taint corev1.Taint) bool { return taint.Key == files.RecoveryTaint }
-	err := r.await(ctx, "Deleting the stale objects of the snapshot", func() error {
+	attempt := func(ctx context.Context) error {
 		node := &corev1.Node{}
-		key := client.ObjectKey{Name: claim.NodeName(first.Name, machine.Spec.ProviderID)}
 		if err := r.client.Get(ctx, key, node); err != nil || !slices.ContainsFunc(node.Spec.Taints, isTaint) {
 			return err
 		}
@@ -50,20 +49,18 @@ func (r *run) removeStaleObjects(ctx context.Context) error {
 		}
 		node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, isTaint)
 		return r.client.Update(ctx, node)
+	}
+	err := r.Watch(ctx, stall.Cluster, func(ctx context.Context) error {
+		return r.await(ctx, "Deleting the stale objects of the snapshot", func() error { return attempt(ctx) })
 	})
 	if err != nil {
 		return err
 	}
-	return access.OnEach(r.hosts, func(h *access.Host) (err error) {
-		switch {
-		case h == first:
-			err = h.Shell().EndRecovery(ctx, files.RecoveryDropIn)
-		case h.StaysWorkerIn(r.blueprint):
-			r.progress.Say(h.Name, "Starting K3s")
-			err = h.Shell().StartK3s(ctx, h.Report.Claim)
-		}
-		return err
-	})
+	return first.Shell().EndRecovery(ctx, files.RecoveryDropIn)
+}
+
+func (r *Recovery) staleObjects() staleObjects {
+	return staleObjects{name: r.Name, blueprint: r.blueprint, client: r.client}
 }
 
 // staleObjects deletes the objects of a restored snapshot that the blueprint replaces.
@@ -82,7 +79,7 @@ func (s staleObjects) deleteClusterObjects(ctx context.Context, namespace string
 	}
 	stale, err := s.listStaleObjects(ctx, namespace)
 	for i := range stale {
-		err = cmp.Or(err, s.forceDelete(ctx, &stale[i]))
+		err = cmp.Or(err, livecluster.ForceDelete(ctx, s.client, &stale[i]))
 	}
 	if err == nil && len(stale) > 0 {
 		// Confirm that all of them are gone.
@@ -152,17 +149,6 @@ func (s staleObjects) listLostObjects(ctx context.Context, namespace client.InNa
 		}
 	}
 	return lost, err
-}
-
-// forceDelete deletes an object as clusterctl move does, so that no provider cleans up after it.
-func (s staleObjects) forceDelete(ctx context.Context, object *metav1.PartialObjectMetadata) error {
-	kind := object.GroupVersionKind()
-	err := livecluster.MergePatch(ctx, s.client, object, `{"metadata":{"finalizers":null,"annotations":{%q:""}}}`, clusterctlv1.DeleteForMoveAnnotation)
-	if err == nil {
-		object.SetGroupVersionKind(kind)
-		err = s.client.Delete(ctx, object)
-	}
-	return client.IgnoreNotFound(err)
 }
 
 // deleteStaleNodes deletes the Nodes of the cluster's hosts that have no Machine in the backup, and their Pods. Kubernetes would
