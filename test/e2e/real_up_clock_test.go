@@ -58,7 +58,8 @@ func (s *dockerSuite) testUpAfterWrongClock(t *testing.T) {
 	c.scenario(t, "the cluster works again", func() {
 		c.follow(doc[2])
 		assert.Contains(c.t, c.follow(doc[3]), clusterIsReady)
-		c.requireServers("pi1")
+		c.reconnect()
+		c.awaitSpec(c.want)
 		c.follow("kubectl annotate clusters,kthreescontrolplanes --all --namespace $NAMESPACE example.com/webhooks=work\n" +
 			"kubectl get secret lab-kubeconfig --namespace $NAMESPACE --output=jsonpath={.data.value} | base64 -d >operator.kubeconfig\n" +
 			"kubectl --kubeconfig operator.kubeconfig get nodes")
