@@ -37,6 +37,7 @@ func TestReal(t *testing.T) {
 	t.Run("datastore", s.testDatastores)
 	t.Run("takeover", s.testTakeover)
 	t.Run("restore-encryption", s.testRestoreAcrossEncryption)
+	t.Run("restore-worker", s.testWorkerAfterRestore)
 	t.Run("hosted", s.testHosted)
 	t.Run("hosted-three", s.testThreeHostedServers)
 	t.Run("cloud-init", s.testCloudInit)
