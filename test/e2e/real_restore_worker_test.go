@@ -18,7 +18,7 @@ import (
 
 // testWorkerAfterRestore shows whether a worker's kubelet sees a new Pod although the restore has rolled resourceVersion back.
 func (s *dockerSuite) testWorkerAfterRestore(t *testing.T) {
-	store, err := here.StartS3(t.Context(), 9010, true)
+	store, err := here.StartS3(t.Context(), 9011, true)
 	require.NoError(t, err)
 	t.Cleanup(store.Stop)
 	c, want := s.prepare(t, "restore-worker"), clusterSpec{Servers: 1, Workers: 1, Version: s.current}
