@@ -146,9 +146,9 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        group: [quick-start, class, rotations, failures|held, volumes|volumes-datastore, deletion|snapshots, backup|up-backup, restore-encryption, in-place|defaults, own-host|cloud-init, external-ip, datastore, takeover|hosted|hosted-three, readme|settings|keys,
+        group: [quick-start, class, rotations, failures|held, volumes|volumes-datastore, deletion|snapshots, backup|up-backup, restore-encryption|restore-worker, in-place|defaults, own-host|cloud-init, external-ip, datastore, takeover|hosted|hosted-three, readme|settings|keys,
           ssh-one|ssh, ssh-recovery, virtual-ip, nat, site-one, site-three, site-repair, first-cluster, up-one, up-namespace, up-three, up-runbooks, up-dead-host, up-previous, up-stall,
-          up-clock, up-networks, up-vxlan, up-cni, up-offline, vm, faults]
+          up-volumes, up-clock, up-networks, up-vxlan, up-cni, up-offline, vm, faults]
     env: {INPUTS: /var/tmp/inputs}
     steps:
     - uses: actions/checkout@v6
