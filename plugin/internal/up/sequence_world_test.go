@@ -189,7 +189,7 @@ func (w *world) up(u *user, arguments string, line int, meanwhile func() (interr
 	w.log("%s runs up %s", u, strings.ReplaceAll(arguments, u.directory, "."))
 	var printed, waits int
 	output, err := u.executeWith((&run{systems: w.systems(u)}).command, arguments, "", func(text string) bool {
-		w.react(u, arguments, text)
+		w.react(u, text)
 		if strings.Contains(text, "Waiting for all hosts to join: ") {
 			waits++
 		}
@@ -209,7 +209,7 @@ func (w *world) up(u *user, arguments string, line int, meanwhile func() (interr
 }
 
 // react does what K3s and the providers would have done when the command prints a text.
-func (w *world) react(u *user, arguments, text string) {
+func (w *world) react(u *user, text string) {
 	switch {
 	case strings.Contains(text, "Started the first server"), strings.Contains(text, "Waiting for the API"):
 		w.observe(u)

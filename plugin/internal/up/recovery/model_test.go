@@ -148,13 +148,13 @@ func (e *explorer) plan(n node) error {
 	}
 	e.visited[n] = false
 	var err error
-	switch step := Next(n.state()); {
-	case step.Action == Refuse:
+	switch step := Next(n.state()); step.Action {
+	case Refuse:
 		err = e.follow(n, step.Refusal)
-	case step.Action == End:
+	case End:
 		e.recovered++
 		err = n.checkRecovered(&e.initial)
-	case step.Action == RetireBackups:
+	case RetireBackups:
 		err = e.endCancellation(n)
 	default:
 		err = after(e.take(n, step), "  %s %v", actions[step.Action].title, step.Hosts)
