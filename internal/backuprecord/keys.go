@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -27,12 +28,13 @@ type Keys struct {
 func KeysOf(tokens *token.Token, set *certs.Set) Keys {
 	fingerprints := set.Fingerprints()
 	delete(fingerprints, string(certs.Root))
-	cas := set.CAHash()
+	var cas strings.Builder
+	cas.WriteString(set.CAHash())
 	for _, purpose := range slices.Sorted(maps.Keys(fingerprints)) {
-		cas += "\n" + purpose + "=" + fingerprints[purpose]
+		cas.WriteString("\n" + purpose + "=" + fingerprints[purpose])
 	}
 	serviceAccount, _ := set.Pair(certs.ServiceAccount)
-	return Keys{Token: fmt.Sprintf("%.16s", tokens.Signature(serviceAccount)), CAs: fmt.Sprintf("%.8x", sha256.Sum256([]byte(cas)))}
+	return Keys{Token: fmt.Sprintf("%.16s", tokens.Signature(serviceAccount)), CAs: fmt.Sprintf("%.8x", sha256.Sum256([]byte(cas.String())))}
 }
 
 // ReadKeys returns the fingerprints of the keys in a cluster's Secrets. Call it before a backup collects those Secrets: after a

@@ -29,7 +29,7 @@ func restored() *Survey {
 		Machines: []clusterv1.Machine{{Name: "m", Labels: map[string]string{clusterv1.MachineControlPlaneLabel: ""}}},
 		Nodes:    []corev1.Node{{Name: "a-111111", Spec: corev1.NodeSpec{ProviderID: idOf("1")}}},
 		Hosts:    []infrav1.KThreesSSHHost{{Namespace: "ns", Name: "a"}, {Namespace: "ns", Name: "b"}},
-		Volumes:  []Placement{{Volume: Volume{Name: "pvc-1", Claim: "shop/orders", Node: "renamed-000000"}, Path: ordersPath, Pinned: true}},
+		Volumes:  []Placement{{Name: "pvc-1", Claim: "shop/orders", Node: "renamed-000000", Path: ordersPath, Pinned: true}},
 	}
 	s.Machines[0].Spec.ProviderID = idOf("1")
 	s.Machines[0].Status.NodeRef.Name = "a-111111"
@@ -108,7 +108,7 @@ func TestAssess_ClassifiesAVolumeWithoutANode(t *testing.T) {
 		}, moves},
 		"a spare, and a server with volumes": {func(s *Survey) {
 			keepOnB(s)
-			s.Volumes = append(s.Volumes, Placement{Volume: Volume{Name: "pvc-2", Node: "a-111111"}, Path: "/new", Pinned: true})
+			s.Volumes = append(s.Volumes, Placement{Name: "pvc-2", Node: "a-111111", Path: "/new", Pinned: true})
 		}, "away"},
 		"a host of the workers, and a new worker": {func(s *Survey) {
 			keepOnB(s)
@@ -119,7 +119,7 @@ func TestAssess_ClassifiesAVolumeWithoutANode(t *testing.T) {
 		"a spare, and a server whose host its successor would take again": {func(s *Survey) {
 			keepOnB(s)
 			read(&s.Hosts[0], infrav1.HostClaimed, "/storage/other")
-			s.Volumes = append(s.Volumes, Placement{Volume: Volume{Name: "pvc-2"}, Path: "/storage/other"})
+			s.Volumes = append(s.Volumes, Placement{Name: "pvc-2", Path: "/storage/other"})
 		}, "away"},
 		"a spare, and a server that is the endpoint": {func(s *Survey) {
 			keepOnB(s)

@@ -77,7 +77,11 @@ func (c *releasedCluster) captureSample() {
 		passphrase := c.writeFixture(releases.PassphraseFile, []byte("throw-away test passphrase\n"))
 		backup := filepath.Join(c.release.FixturesDir(), releases.BackupFile)
 		require.NoError(c.t, os.RemoveAll(backup))
-		c.plugin("backup", "--file", backup, "--passphrase-file", passphrase)
+		flags := []string{"--file", backup, "--passphrase-file", passphrase}
+		if c.release.AtLeast("v0.11.0") {
+			flags = append(flags, "--keys-only")
+		}
+		c.plugin("backup", flags...)
 	}
 }
 

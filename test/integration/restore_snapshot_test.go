@@ -121,7 +121,7 @@ func survivesTheLossOfTheManagementCluster(s *fixture) {
 		label := client.RawPatch("application/merge-patch+json", []byte(`{"metadata":{"labels":{"site":"burned"}}}`))
 		require.NoError(s, s.env.Client.Patch(background, &clusterv1.Cluster{ObjectMeta: c.meta()}, label))
 		lost[c] = c.machineNames()
-		c.clusterctl("backup", c.name, "--file", filepath.Join(directory, c.name), "--passphrase-file", passphrase)
+		c.clusterctl("backup", c.name, "--keys-only", "--file", filepath.Join(directory, c.name), "--passphrase-file", passphrase)
 		c.servers.lose()
 		c.wipe()
 	}

@@ -112,6 +112,9 @@ func releasedSite(t *testing.T, version, state string) *site {
 	require.NoError(t, os.Chmod(s.hosts[0].Path("/test/bin/k3s"), 0o755))
 	// The release's stand-in for the installer did not write the files of a first start.
 	s.hosts[0].Run("sh", "-c", "mkdir -p "+taskhost.DataDir+"/server; "+writeToken)
+	if _, hasDatabase := files.Host[databaseFile]; !hasDatabase && state == "stopping" {
+		s.hosts[0].Write(databaseFile, "the data")
+	}
 	return s
 }
 

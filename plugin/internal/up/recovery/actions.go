@@ -39,7 +39,7 @@ var actions = map[Action]action{
 	SetAside:       {title: "Set the first server's previous data aside, and keep its volumes", run: onEach((*Recovery).setAside)},
 	RemoveK3s:      {title: "Remove the previous K3s from the first server", run: onEach((*Recovery).removeK3s)},
 	ReplaceAttempt: {title: "Erase the server of an earlier attempt", run: onEach((*Recovery).replaceAttempt)},
-	Restore:        {title: "Restore the snapshot on the first server", run: onEach((*Recovery).restore), isLong: true},
+	Restore:        {title: "Restore the snapshot on the first server", run: (*Recovery).restore, isLong: true},
 	Open:           {title: "Bypass the admission webhooks, and wait for the API", run: withoutHosts((*Recovery).open), isLong: true},
 	DeleteStale:    {title: "Delete the snapshot's stale Machines and Nodes", run: onEach((*Recovery).deleteStale), isLong: true},
 	StartWorkers:   {title: "Start the workers", run: onEach((*Recovery).startWorker)},

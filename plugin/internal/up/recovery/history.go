@@ -76,6 +76,7 @@ func attemptOf(b *files.Blueprint) (Attempt, error) {
 		a.Hosts = append(a.Hosts, object.Name)
 		if recorded := claim.Of(object); recorded.Phase == claim.Released {
 			a.Released = append(a.Released, recorded.ID)
+			a.RefusesVolumes = a.RefusesVolumes || recorded.Volumes == ""
 		}
 	}
 	a.Workers = b.WorkerClaims()

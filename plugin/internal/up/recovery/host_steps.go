@@ -88,7 +88,8 @@ func (r *Recovery) replaceAttempt(ctx context.Context, h *access.Host) error {
 	return h.Erase(ctx, id)
 }
 
-func (r *Recovery) restore(ctx context.Context, h *access.Host) (err error) {
+func (r *Recovery) restore(ctx context.Context, first []*access.Host) (err error) {
+	h := first[0]
 	if r.client, err = r.Connect(ctx); err != nil {
 		return err
 	}

@@ -222,6 +222,9 @@ type modelAttempt struct {
 	replicas           uint8
 	committed, rotates bool
 
+	// isFromV0100 is true if the bootstrap data refuses volumes.
+	isFromV0100 bool
+
 	// keepsWorkerName is false if the worker's Machine refers to a host that the backup lacks.
 	keepsWorkerName bool
 }
@@ -231,7 +234,7 @@ func (a modelAttempt) generation() int { return a.first.generation() }
 func (a modelAttempt) read() Attempt {
 	read := Attempt{
 		First: a.first.String(), FirstHost: hostNames[int(a.first-1)%maxHosts], Hosts: a.hosts.names(),
-		Released: a.released.names(), Workers: a.workers.names(), Phase: Restoring,
+		Released: a.released.names(), Workers: a.workers.names(), Phase: Restoring, RefusesVolumes: a.isFromV0100,
 	}
 	if a.committed {
 		read.Phase = Committed

@@ -80,7 +80,7 @@ func stoppedCluster(servers int) (w world) {
 
 // beginAsV0100 restores the snapshot on the first host, whose volume is set aside. The other servers have no record of their stop.
 func beginAsV0100(w *world) {
-	a := modelAttempt{first: claimOf(1, 0), hosts: w.backupHosts, replicas: 3, rotates: true, keepsWorkerName: true}
+	a := modelAttempt{first: claimOf(1, 0), hosts: w.backupHosts, replicas: 3, rotates: true, keepsWorkerName: true, isFromV0100: true}
 	a.workers = a.workers.with(claimOf(0, workerHost))
 	for i := range workerHost + 1 {
 		w.hosts[i].enabled, w.hosts[i].running = false, false

@@ -191,7 +191,8 @@ func (w *world) apply(step Step, isWhole bool) bool {
 	for n, name := range step.Hosts {
 		i := slices.Index(hostNames, name)
 		h := &w.hosts[i]
-		isBlocked := !h.isReachable() || (h.unmounted && needsDisk(step.Action))
+		isRefused := step.Action == Restore && a.isFromV0100 && h.volume && !h.volumeIsHidden
+		isBlocked := !h.isReachable() || (h.unmounted && needsDisk(step.Action)) || isRefused
 		switch {
 		case isBlocked:
 			succeeded = false

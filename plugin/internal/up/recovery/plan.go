@@ -38,7 +38,8 @@ func planRestore(s State) Step {
 		s.on(Adopt, func(h Host) bool { return h.isPresent() && h.HasUnclaimedData && h.Recorded != "" }),
 		s.on(Stop, s.mustStop),
 		s.onceOn(StopWorker, s.staysWorker).when(!hasStarted),
-		s.on(RevealVolumes, hidesVolumes),
+		// A bootstrap of v0.10.0 that has yet to check the host would refuse them.
+		s.on(RevealVolumes, hidesVolumes).when(!hasStarted || first.Bootstrapped),
 		s.on(KeepVolumes, hasUnprotectedVolumes),
 		clearFirstHost(a, first).when(!hasStarted),
 		s.on(Restore, first.is).when(!hasStarted || !first.Bootstrapped),

@@ -119,10 +119,9 @@ func CanResume(s State) bool {
 	case hasStarted, first.isAway():
 		return true
 	}
-	// The bootstrap data must know an omitted server that was not stopped, and that of v0.9.0 refuses data that was set aside.
-	refusesPrevious := a.ErasesAtOnce && first.Claim != ""
+	// The bootstrap data must know an omitted server that was not stopped.
 	hasUnplannedData := slices.ContainsFunc(s.Hosts, func(h Host) bool { return h.isMember() && h.HasUnclaimedData && h.Recorded == "" })
-	return !omitsHosts && !refusesPrevious && !hasUnplannedData
+	return !omitsHosts && !a.RefusesVolumes && !hasUnplannedData
 }
 
 // Identity is a host as the command line or a backup knows it. A host of the command line has at most one claim.

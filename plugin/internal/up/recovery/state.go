@@ -80,6 +80,9 @@ type Attempt struct {
 
 	Phase Phase
 
+	// RefusesVolumes is true for an attempt of v0.10.0 or earlier, whose bootstrap data refuses a host with volumes.
+	RefusesVolumes bool
+
 	// ErasesAtOnce is true for an attempt of v0.9.0, which did not set the previous server aside.
 	ErasesAtOnce bool
 }
