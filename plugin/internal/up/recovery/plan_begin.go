@@ -116,6 +116,8 @@ func CanResume(s State) bool {
 	switch {
 	case first.Leaves, len(s.newClaims()) > 0:
 		return false
+	case a.RefusesVolumes && first.KeepsVolumes && !first.Bootstrapped:
+		return false
 	case hasStarted, first.isAway():
 		return true
 	}
