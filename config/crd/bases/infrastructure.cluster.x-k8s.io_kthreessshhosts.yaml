@@ -33,7 +33,7 @@ spec:
       name: Machine
       type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].reason
-      name: Last check
+      name: Reason
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age

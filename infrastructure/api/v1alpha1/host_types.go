@@ -152,7 +152,7 @@ type KThreesSSHHostStatus struct {
 // +kubebuilder:printcolumn:name="Address",type="string",JSONPath=`.spec.address`
 // +kubebuilder:printcolumn:name="State",type="string",JSONPath=`.status.state`
 // +kubebuilder:printcolumn:name="Machine",type="string",JSONPath=`.status.machine`
-// +kubebuilder:printcolumn:name="Last check",type="string",JSONPath=`.status.conditions[?(@.type=="Ready")].reason`
+// +kubebuilder:printcolumn:name="Reason",type="string",JSONPath=`.status.conditions[?(@.type=="Ready")].reason`
 // +kubebuilder:printcolumn:name="Age",type="date",JSONPath=".metadata.creationTimestamp"
 
 // KThreesSSHHost is an existing Linux host, which runs one Machine at a time.
