@@ -74,9 +74,13 @@ record_storage() {
 record_static_volumes() {
 	for directory in "$data"/*; do
 		case ${directory##*/} in agent | server | data | storage | capk3s* | lost+found | *[[:cntrl:]]*) continue ;; esac
-		[ ! -L "$directory" ] && [ -d "$directory" ] && [ -n "$(first_file "$directory")" ] || continue
+		if [ -L "$directory" ] || [ ! -d "$directory" ] || [ -z "$(first_file "$directory")" ]; then
+			continue
+		fi
 		place=$(escape "$(readlink -f "$directory")")
-		! mount_points | grep -qxF "$place" && ! grep -qsF "$place/" "$volumes/hidden" && ! grep -qsxF "$directory" "$volumes/storage" || continue
+		if mount_points | grep -qxF "$place" || grep -qsF "$place/" "$volumes/hidden" || grep -qsxF "$directory" "$volumes/storage"; then
+			continue
+		fi
 		add_durably hidden "$place" "$volumes"
 		add_durably static "$directory" "$volumes"
 	done
