@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -20,6 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/plugin/internal/target"
 	"github.com/capk3s/capk3s/plugin/internal/up/livecluster"
 	"github.com/capk3s/capk3s/plugin/internal/up/providers"
@@ -192,7 +194,10 @@ func TestInstallProviders_WritesNothingIfAllIsInPlace(t *testing.T) {
 	var written []string
 	output, err := s.upWith("--servers pi1", interceptor.Funcs{
 		Patch: func(ctx context.Context, c client.WithWatch, object client.Object, patch client.Patch, options ...client.PatchOption) error {
-			written = append(written, object.GetName())
+			// Every run records its backup.
+			if data, _ := patch.Data(object); !strings.HasPrefix(string(data), `{"metadata":{"annotations":{"`+controlplanev1.BackupAnnotation+`":`) {
+				written = append(written, object.GetName())
+			}
 			return c.Patch(ctx, object, patch, options...)
 		},
 		Apply: func(ctx context.Context, c client.WithWatch, object runtime.ApplyConfiguration, options ...client.ApplyOption) error {
