@@ -75,7 +75,10 @@ func (b *backupFixture) backUp(t *testing.T) {
 	t.Helper()
 	r := b.run(t, "backup", "c", "--keys-only", "--file", b.file, "--recipient", b.recipient)
 	require.Zero(t, r.code, r.err)
-	env.Refresh(t, b.controlPlane) // The backup has recorded itself.
+	// The backup has recorded itself. A hosted fixture has no KThreesControlPlane.
+	if b.controlPlane != nil {
+		env.Refresh(t, b.controlPlane)
+	}
 }
 
 func (b *backupFixture) restore(t *testing.T) ran {

@@ -108,7 +108,10 @@ func TestUp_UpgradesTheProvidersOnlyIfEveryServerHasTheImage(t *testing.T) {
 	s.requireBuild(firstBuild)
 
 	route, _ := s.routes.LoadAndDelete("192.0.2.11:22")
-	assert.Contains(t, s.requireUp("--servers pi2"), "host pi1 could not be checked")
+	output, err := s.tryUp("--servers pi2")
+	require.ErrorContains(t, err, "data is NOT backed up", "the only server is unreachable")
+	assert.Contains(t, output, "host pi1 could not be checked")
+	assert.Empty(t, s.clusterctl.takeCommands())
 	s.routes.Store("192.0.2.11:22", route)
 	require.NoError(t, os.Remove(s.hosts[0].Path(taskhost.DataDir+"/agent/images/capk3s-"+newerBuild+".tar.gz")))
 	assert.Contains(t, s.requireUp("--servers pi2"), "host pi1 lacks the image", "a copy that K3s has not imported")

@@ -155,7 +155,9 @@ func TestUp_KeepsTheKeyOfADeletedHostThatHasAMachine(t *testing.T) {
 	s := newSite(t, 1)
 	s.up("-f ./lab.yaml --servers pi1")
 	s.deleteHost("pi1")
-	assert.Contains(t, s.up(""), "To keep the host, run: clusterctl k3s up lab --servers pi1=root@192.0.2.11:22")
+	output, err := s.upUntil("", "")
+	require.ErrorContains(t, err, "data is NOT backed up", "the only server has no host to log in to")
+	assert.Contains(t, output, "To keep the host, run: clusterctl k3s up lab --servers pi1=root@192.0.2.11:22")
 	assert.Len(t, s.clusterKeysOn(1), 1)
 }
 
