@@ -1,6 +1,7 @@
 package machines
 
 import (
+	"context"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -9,6 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
@@ -53,4 +55,13 @@ func withoutWorkers(cluster *clusterv1.Cluster) *clusterv1.Cluster {
 		return slices.Contains(workerConditions, condition.Type)
 	})
 	return &c
+}
+
+// ToCluster maps a Cluster or one of its Machines to that Cluster.
+func ToCluster(_ context.Context, object client.Object) []reconcile.Request {
+	key := client.ObjectKeyFromObject(object)
+	if machine, isMachine := object.(*clusterv1.Machine); isMachine {
+		key.Name = machine.Spec.ClusterName
+	}
+	return []reconcile.Request{{NamespacedName: key}}
 }

@@ -31,6 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/internal/cache/clusterindex"
 	"github.com/capk3s/capk3s/internal/initialization"
 	"github.com/capk3s/capk3s/internal/remote/isolation"
@@ -83,22 +84,14 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, optio
 		Named(controllerName).
 		WithOptions(options).
 		For(&clusterv1.Cluster{}, builder.WithPredicates(specOrMetadata)).
-		Watches(&clusterv1.Machine{}, handler.EnqueueRequestsFromMapFunc(toCluster), builder.WithPredicates(predicate.Funcs{UpdateFunc: machineChanged})).
-		WatchesRawSource(r.ClusterCache.GetClusterSource(controllerName, toCluster)).
+		Watches(&clusterv1.Machine{}, handler.EnqueueRequestsFromMapFunc(machines.ToCluster),
+			builder.WithPredicates(predicate.Funcs{UpdateFunc: machineChanged})).
+		WatchesRawSource(r.ClusterCache.GetClusterSource(controllerName, machines.ToCluster)).
 		Complete(reconciler)
 	if err != nil {
 		return fmt.Errorf("setting up the controller for local volumes: %w", err)
 	}
 	return nil
-}
-
-// toCluster maps a Cluster or one of its Machines to that Cluster.
-func toCluster(_ context.Context, object client.Object) []ctrl.Request {
-	key := client.ObjectKeyFromObject(object)
-	if machine, isMachine := object.(*clusterv1.Machine); isMachine {
-		key.Name = machine.Spec.ClusterName
-	}
-	return []ctrl.Request{{NamespacedName: key}}
 }
 
 // machineChanged drops the updates of a running Machine's status, which are frequent in a large cluster.

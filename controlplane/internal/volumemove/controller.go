@@ -27,6 +27,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
 	"github.com/capk3s/capk3s/internal/cache/clusterindex"
 	"github.com/capk3s/capk3s/internal/initialization"
@@ -84,22 +85,14 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, optio
 		Named(controllerName).
 		WithOptions(options).
 		For(&clusterv1.Cluster{}, builder.WithPredicates(specOrMetadata)).
-		Watches(&clusterv1.Machine{}, handler.EnqueueRequestsFromMapFunc(toCluster), builder.WithPredicates(predicate.Funcs{UpdateFunc: nodeChanged})).
-		WatchesRawSource(r.ClusterCache.GetClusterSource(controllerName, toCluster)).
+		Watches(&clusterv1.Machine{}, handler.EnqueueRequestsFromMapFunc(machines.ToCluster),
+			builder.WithPredicates(predicate.Funcs{UpdateFunc: nodeChanged})).
+		WatchesRawSource(r.ClusterCache.GetClusterSource(controllerName, machines.ToCluster)).
 		Complete(reconciler)
 	if err != nil {
 		return fmt.Errorf("setting up the controller that moves local volumes: %w", err)
 	}
 	return nil
-}
-
-// toCluster maps a Cluster or one of its Machines to that Cluster.
-func toCluster(_ context.Context, object client.Object) []ctrl.Request {
-	key := client.ObjectKeyFromObject(object)
-	if machine, isMachine := object.(*clusterv1.Machine); isMachine {
-		key.Name = machine.Spec.ClusterName
-	}
-	return []ctrl.Request{{NamespacedName: key}}
 }
 
 func nodeChanged(e event.UpdateEvent) bool {
@@ -161,12 +154,12 @@ type scope struct {
 }
 
 func (s *scope) reconcile(ctx context.Context) (time.Duration, error) {
-	machines := &clusterv1.MachineList{}
+	list := &clusterv1.MachineList{}
 	ofCluster := client.MatchingLabels{clusterv1.ClusterNameLabel: s.cluster.Name}
-	if err := s.Client.List(ctx, machines, client.InNamespace(s.cluster.Namespace), ofCluster, client.UnsafeDisableDeepCopy); err != nil {
+	if err := s.Client.List(ctx, list, client.InNamespace(s.cluster.Namespace), ofCluster, client.UnsafeDisableDeepCopy); err != nil {
 		return 0, fmt.Errorf("listing the Machines of Cluster %s: %w", s.cluster.Name, err)
 	}
-	survey := &localvolume.Survey{Cluster: s.cluster, Machines: machines.Items, Replicas: int(ptr.Deref(s.controlPlane.Spec.Replicas, 1))}
+	survey := &localvolume.Survey{Cluster: s.cluster, Machines: list.Items, Replicas: int(ptr.Deref(s.controlPlane.Spec.Replicas, 1))}
 	if err := survey.ReadHosts(ctx, s.APIReader); err != nil {
 		return 0, err
 	}
@@ -179,12 +172,15 @@ func (s *scope) reconcile(ctx context.Context) (time.Duration, error) {
 	found := survey.Assess()
 	failure := s.changeVolumes(remoteCtx, survey.Moving != nil, found.Steps)
 	err := errors.Join(s.markInUse(ctx, survey.Hosts, found.Steps), s.markYielding(ctx, survey.Machines, found.Steps), s.report(ctx, &found, failure))
+	moving := len(found.Waiting) > 0 || survey.Moving != nil
+	reported := len(found.Away)+len(found.Lost)+len(found.Unused) > 0 || found.Incomplete
+	marked := len(found.Steps.InUse) > 0 || found.Steps.Yielding != ""
 	switch {
 	case failure != nil:
 		return slowPoll, err
-	case len(found.Waiting) > 0, survey.Moving != nil:
+	case moving:
 		return fastPoll, err
-	case len(found.Away)+len(found.Lost)+len(found.Unused)+len(found.Steps.InUse) > 0, found.Incomplete, found.Steps.Yielding != "":
+	case reported, marked:
 		return slowPoll, err
 	}
 	return 0, err
