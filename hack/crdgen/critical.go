@@ -62,7 +62,7 @@ func keepCriticalSettings(schema *apiextensionsv1.JSONSchemaProps, kind servers)
 			return err
 		}
 		path := kind.path + "." + key.Owner
-		// Optional chaining would be shorter, but the API server cannot estimate the cost of comparing such values.
+		// orValue would be shorter, but the API server cannot estimate the cost of comparing its results.
 		value := func(object string) string {
 			return "(" + isSet(object, path) + " ? " + object + path + " : " + strings.ReplaceAll(fallback, "OBJECT", object) + ")"
 		}
@@ -123,12 +123,8 @@ func (s servers) hasOwnServiceCIDR() string {
 	return "(" + isSet("self", path) + " ? self" + path + " != ['10.43.0.0/16'] : " + isSet("self", ".status.inheritedNetwork.serviceCidr") + ")"
 }
 
-// isSet returns a CEL expression that is true if the field at path and all its parents are set.
+// isSet returns a CEL expression that is true if the field at path and all its parents are set. It uses optional fields, because
+// one has() for each parent doubles the size of the rules.
 func isSet(object, path string) string {
-	var tests []string
-	for name := range strings.SplitSeq(strings.TrimPrefix(path, "."), ".") {
-		object += "." + name
-		tests = append(tests, "has("+object+")")
-	}
-	return "(" + strings.Join(tests, " && ") + ")"
+	return object + strings.ReplaceAll(path, ".", ".?") + ".hasValue()"
 }

@@ -65,6 +65,9 @@ func rewrite(path string) error {
 	for _, version := range versions {
 		err := editSchema(version.(map[string]any), func(schema *apiextensionsv1.JSONSchemaProps) error {
 			requireDecodable("", schema)
+			if version.(map[string]any)["storage"] != true {
+				dropFieldDescriptions(schema)
+			}
 			return nil
 		})
 		if err != nil {

@@ -20,6 +20,7 @@ func v1beta3Of(group, kind string, storage map[string]any) (map[string]any, erro
 	version.DeprecationWarning = new(fmt.Sprintf("%s/%s %s is deprecated; use %s", group, v1beta3.Version, kind, version.Name))
 	schema := version.Schema.OpenAPIV3Schema
 	relax("", "", schema)
+	dropFieldDescriptions(schema)
 	schema.Description = fmt.Sprintf("%s in the API of v0.1.0. Deprecated: use %s, which describes the fields.", kind, version.Name)
 	for _, field := range v1beta3.ForeignFields(kind) {
 		if err := declareForeign(schema, field.Path, field.Type); err != nil {
@@ -30,10 +31,8 @@ func v1beta3Of(group, kind string, storage map[string]any) (map[string]any, erro
 	return runtime.DefaultUnstructuredConverter.ToUnstructured(version)
 }
 
-// relax restores the validation of v0.1.0 in the schema of a field and below it. It also drops the descriptions, so that the
-// CRD fits the annotation of client-side apply.
+// relax restores the validation of v0.1.0 in the schema of a field and below it.
 func relax(parent, name string, schema *apiextensionsv1.JSONSchemaProps) {
-	schema.Description = ""
 	// Rules that read the validation field are dropped. The conversion sets that field to Relaxed if a value requires it.
 	schema.XValidations = slices.DeleteFunc(schema.XValidations, func(rule apiextensionsv1.ValidationRule) bool {
 		return strings.Contains(rule.Rule, "self.validation")

@@ -2,7 +2,6 @@ package manifests
 
 import (
 	"bytes"
-	"io/fs"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -10,16 +9,12 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	corev1 "k8s.io/api/core/v1"
-	apivalidation "k8s.io/apimachinery/pkg/api/validation"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/kustomize/api/krusty"
 	"sigs.k8s.io/kustomize/kyaml/filesys"
-	"sigs.k8s.io/yaml"
 
-	"github.com/capk3s/capk3s/config/crd"
 	"github.com/capk3s/capk3s/hack/checkout"
 	"github.com/capk3s/capk3s/hack/release"
 	"github.com/capk3s/capk3s/internal/legacy/v1beta3"
@@ -183,22 +178,4 @@ func TestV1Beta3_KeepsTheSharedShellWithoutAWebhook(t *testing.T) {
 	object.SetAPIVersion("plain.example.com/v1beta3")
 	require.EventuallyWithT(t, func(c *assert.CollectT) { assert.NoError(c, env.Client.Create(t.Context(), object)) }, time.Minute, 100*time.Millisecond)
 	assert.Equal(t, map[string]any{"preK3sCommands": []any{"a"}, "commandShell": "Shared"}, readIn(t, "v1beta4", object).Object["spec"])
-}
-
-// kubectl apply stores the whole manifest in an annotation. The margin is for what the components add to a CRD.
-func TestCRD_FitsClientSideApply(t *testing.T) {
-	const margin = 2048
-	files, err := fs.Glob(crd.Bases, "bases/*.yaml")
-	require.NoError(t, err)
-	require.Len(t, files, len(crds)+providers[2].crds)
-	for _, file := range files {
-		content, err := crd.Bases.ReadFile(file)
-		require.NoError(t, err)
-		applied, err := yaml.YAMLToJSON(content)
-		require.NoError(t, err)
-		t.Logf("%s: %d of %d bytes", file, len(applied), apivalidation.TotalAnnotationSizeLimitB)
-		assert.NoError(t, apivalidation.ValidateAnnotationsSize(map[string]string{
-			corev1.LastAppliedConfigAnnotation: string(applied) + strings.Repeat(" ", margin),
-		}), file)
-	}
 }

@@ -33,95 +33,54 @@ spec:
           workers.
         properties:
           apiVersion:
-            description: |-
-              APIVersion defines the versioned schema of this representation of an object.
-              Servers should convert recognized schemas to the latest internal value, and
-              may reject unrecognized values.
-              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
             type: string
           kind:
-            description: |-
-              Kind is a string value representing the REST resource this object represents.
-              Servers may infer this from the endpoint the client submits requests to.
-              Cannot be updated.
-              In CamelCase.
-              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
             type: string
           metadata:
             type: object
           spec:
-            description: spec is the desired state of the KThreesConfigTemplate.
             properties:
               template:
-                description: template describes the KThreesConfigs that are created
-                  from this template.
                 properties:
                   spec:
-                    description: spec is the desired state of each KThreesConfig.
                     properties:
                       agentConfig:
-                        description: agentConfig configures the K3s agent, which runs
-                          on servers and workers.
                         properties:
                           airGapped:
-                            description: airGapped disables downloads. The install
-                              script and the K3s binary must already be on the machine.
                             type: boolean
                           kubeProxyArgs:
-                            description: kubeProxyArgs lists additional kube-proxy
-                              flags, each as name=value (kube-proxy-arg).
                             items:
                               type: string
                             type: array
                           kubeletArgs:
-                            description: kubeletArgs lists additional kubelet flags,
-                              each as name=value (kubelet-arg).
                             items:
                               type: string
                             type: array
                           nodeLabels:
-                            description: nodeLabels lists the labels that the Node
-                              registers with (node-label).
                             items:
                               type: string
                             type: array
                           nodeName:
-                            description: nodeName is the name of the Node (node-name).
                             type: string
                           nodeTaints:
-                            description: nodeTaints lists the taints that the Node
-                              registers with (node-taint).
                             items:
                               type: string
                             type: array
                           privateRegistry:
-                            description: privateRegistry is the path of the registries
-                              file on the machine (private-registry).
                             type: string
                         type: object
                       files:
-                        description: files are written to the machine before K3s is
-                          installed.
                         items:
-                          description: File is a file that is written to the machine.
                           properties:
                             content:
-                              description: content is the inline content of the file.
                               type: string
                             contentFrom:
-                              description: contentFrom references a Secret that holds
-                                the content.
                               properties:
                                 secret:
-                                  description: secret selects the Secret key that
-                                    holds the content.
                                   properties:
                                     key:
-                                      description: key is the key to read from the
-                                        Secret's data.
                                       type: string
                                     name:
-                                      description: name is the name of the Secret.
                                       type: string
                                   required:
                                   - key
@@ -131,112 +90,71 @@ spec:
                               - secret
                               type: object
                             encoding:
-                              description: encoding specifies how the file content
-                                is encoded.
                               enum:
                               - base64
                               - gzip
                               - gzip+base64
                               type: string
                             owner:
-                              description: owner is the owner of the file, as user:group.
                               type: string
                             path:
-                              description: path is the path of the file on the machine.
                               type: string
                             permissions:
-                              description: permissions is the file mode in octal notation.
                               type: string
                           required:
                           - path
                           type: object
                         type: array
                       postK3sCommands:
-                        description: postK3sCommands run after K3s has started. A
-                          failing command does not stop the bootstrap.
                         items:
                           type: string
                         type: array
                       preK3sCommands:
-                        description: preK3sCommands run before K3s is installed. A
-                          failing command does not stop the bootstrap.
                         items:
                           type: string
                         type: array
                       serverConfig:
-                        description: serverConfig configures the K3s server.
                         properties:
                           advertiseAddress:
-                            description: advertiseAddress is the address kube-apiserver
-                              advertises (advertise-address).
                             type: string
                           advertisePort:
-                            description: advertisePort is the port kube-apiserver
-                              advertises (advertise-port).
                             type: string
                           bindAddress:
-                            description: bindAddress is the address K3s listens on
-                              (bind-address).
                             type: string
                           clusterCidr:
-                            description: clusterCidr is a comma-separated list of
-                              pod CIDRs (cluster-cidr).
                             type: string
                           clusterDNS:
-                            description: clusterDNS is a comma-separated list of IP
-                              addresses for the cluster DNS Service (cluster-dns).
                             type: string
                           clusterDomain:
-                            description: clusterDomain is the DNS domain of the cluster
-                              (cluster-domain).
                             type: string
                           disableComponents:
-                            description: disableComponents lists the packaged components
-                              that K3s should not deploy, for example traefik (disable).
                             items:
                               type: string
                             type: array
                           disableExternalCloudProvider:
-                            description: |-
-                              disableExternalCloudProvider makes K3s use its built-in cloud controller instead of an external one. The field takes effect
-                              only in v1beta1 objects.
                             type: boolean
                           httpsListenPort:
-                            description: httpsListenPort is the port of the kube-apiserver
-                              (https-listen-port).
                             type: string
                           kubeAPIServerArg:
-                            description: kubeAPIServerArg lists additional kube-apiserver
-                              flags, each as name=value (kube-apiserver-arg).
                             items:
                               type: string
                             type: array
                           kubeControllerManagerArgs:
-                            description: kubeControllerManagerArgs lists additional
-                              kube-controller-manager flags, each as name=value (kube-controller-manager-arg).
                             items:
                               type: string
                             type: array
                           kubeSchedulerArgs:
-                            description: kubeSchedulerArgs lists additional kube-scheduler
-                              flags, each as name=value (kube-scheduler-arg).
                             items:
                               type: string
                             type: array
                           serviceCidr:
-                            description: serviceCidr is a comma-separated list of
-                              Service CIDRs (service-cidr).
                             type: string
                           tlsSan:
-                            description: tlsSan lists additional host names and IP
-                              addresses for the server certificate (tls-san).
                             items:
                               type: string
                             type: array
                         type: object
                       version:
-                        description: version has no effect. The K3s version comes
-                          from the Machine.
                         type: string
                     type: object
                 type: object
@@ -259,100 +177,56 @@ spec:
           workers.
         properties:
           apiVersion:
-            description: |-
-              APIVersion defines the versioned schema of this representation of an object.
-              Servers should convert recognized schemas to the latest internal value, and
-              may reject unrecognized values.
-              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
             type: string
           kind:
-            description: |-
-              Kind is a string value representing the REST resource this object represents.
-              Servers may infer this from the endpoint the client submits requests to.
-              Cannot be updated.
-              In CamelCase.
-              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
             type: string
           metadata:
             type: object
           spec:
-            description: spec is the desired state of the KThreesConfigTemplate.
             properties:
               template:
-                description: template describes the KThreesConfigs that are created
-                  from this template.
                 properties:
                   spec:
-                    description: spec is the desired state of each KThreesConfig.
                     properties:
                       agentConfig:
-                        description: agentConfig configures the K3s agent, which runs
-                          on servers and workers.
                         properties:
                           airGapped:
-                            description: airGapped disables downloads. The install
-                              script and the K3s binary must already be on the machine.
                             type: boolean
                           airGappedInstallScriptPath:
-                            description: airGappedInstallScriptPath is the path of
-                              the install script, if airGapped is true. Defaults to
-                              /opt/install.sh.
                             type: string
                           kubeProxyArgs:
-                            description: kubeProxyArgs lists additional kube-proxy
-                              flags, each as name=value (kube-proxy-arg).
                             items:
                               type: string
                             type: array
                           kubeletArgs:
-                            description: kubeletArgs lists additional kubelet flags,
-                              each as name=value (kubelet-arg).
                             items:
                               type: string
                             type: array
                           nodeLabels:
-                            description: nodeLabels lists the labels that the Node
-                              registers with (node-label).
                             items:
                               type: string
                             type: array
                           nodeName:
-                            description: nodeName is the name of the Node (node-name).
                             type: string
                           nodeTaints:
-                            description: nodeTaints lists the taints that the Node
-                              registers with (node-taint).
                             items:
                               type: string
                             type: array
                           privateRegistry:
-                            description: privateRegistry is the path of the registries
-                              file on the machine (private-registry).
                             type: string
                         type: object
                       files:
-                        description: files are written to the machine before K3s is
-                          installed.
                         items:
-                          description: File is a file that is written to the machine.
                           properties:
                             content:
-                              description: content is the inline content of the file.
                               type: string
                             contentFrom:
-                              description: contentFrom references a Secret that holds
-                                the content.
                               properties:
                                 secret:
-                                  description: secret selects the Secret key that
-                                    holds the content.
                                   properties:
                                     key:
-                                      description: key is the key to read from the
-                                        Secret's data.
                                       type: string
                                     name:
-                                      description: name is the name of the Secret.
                                       type: string
                                   required:
                                   - key
@@ -362,130 +236,79 @@ spec:
                               - secret
                               type: object
                             encoding:
-                              description: encoding specifies how the file content
-                                is encoded.
                               enum:
                               - base64
                               - gzip
                               - gzip+base64
                               type: string
                             owner:
-                              description: owner is the owner of the file, as user:group.
                               type: string
                             path:
-                              description: path is the path of the file on the machine.
                               type: string
                             permissions:
-                              description: permissions is the file mode in octal notation.
                               type: string
                           required:
                           - path
                           type: object
                         type: array
                       postK3sCommands:
-                        description: postK3sCommands run after K3s has started. A
-                          failing command does not stop the bootstrap.
                         items:
                           type: string
                         type: array
                       preK3sCommands:
-                        description: preK3sCommands run before K3s is installed. A
-                          failing command does not stop the bootstrap.
                         items:
                           type: string
                         type: array
                       serverConfig:
-                        description: serverConfig configures the K3s server.
                         properties:
                           advertiseAddress:
-                            description: advertiseAddress is the address kube-apiserver
-                              advertises (advertise-address).
                             type: string
                           advertisePort:
-                            description: advertisePort is the port kube-apiserver
-                              advertises (advertise-port).
                             type: string
                           bindAddress:
-                            description: bindAddress is the address K3s listens on
-                              (bind-address).
                             type: string
                           cloudProviderName:
-                            description: |-
-                              cloudProviderName sets the kubelet's cloud-provider flag on servers and workers. Defaults to "external". An empty string
-                              omits the flag.
                             type: string
                           clusterCidr:
-                            description: clusterCidr is a comma-separated list of
-                              pod CIDRs (cluster-cidr).
                             type: string
                           clusterDNS:
-                            description: clusterDNS is a comma-separated list of IP
-                              addresses for the cluster DNS Service (cluster-dns).
                             type: string
                           clusterDomain:
-                            description: clusterDomain is the DNS domain of the cluster
-                              (cluster-domain).
                             type: string
                           disableCloudController:
-                            description: disableCloudController disables the built-in
-                              cloud controller of K3s (disable-cloud-controller).
-                              Defaults to true.
                             type: boolean
                           disableComponents:
-                            description: disableComponents lists the packaged components
-                              that K3s should not deploy, for example traefik (disable).
                             items:
                               type: string
                             type: array
                           disableExternalCloudProvider:
-                            description: |-
-                              disableExternalCloudProvider makes K3s use its built-in cloud controller instead of an external one. The field takes effect
-                              only in v1beta1 objects.
                             type: boolean
                           etcdProxyImage:
-                            description: etcdProxyImage has no effect, because the
-                              etcd proxy is no longer deployed.
                             type: string
                           httpsListenPort:
-                            description: httpsListenPort is the port of the kube-apiserver
-                              (https-listen-port).
                             type: string
                           kubeAPIServerArg:
-                            description: kubeAPIServerArg lists additional kube-apiserver
-                              flags, each as name=value (kube-apiserver-arg).
                             items:
                               type: string
                             type: array
                           kubeControllerManagerArgs:
-                            description: kubeControllerManagerArgs lists additional
-                              kube-controller-manager flags, each as name=value (kube-controller-manager-arg).
                             items:
                               type: string
                             type: array
                           kubeSchedulerArgs:
-                            description: kubeSchedulerArgs lists additional kube-scheduler
-                              flags, each as name=value (kube-scheduler-arg).
                             items:
                               type: string
                             type: array
                           serviceCidr:
-                            description: serviceCidr is a comma-separated list of
-                              Service CIDRs (service-cidr).
                             type: string
                           systemDefaultRegistry:
-                            description: systemDefaultRegistry is the container registry
-                              from which K3s pulls its system images (system-default-registry).
                             type: string
                           tlsSan:
-                            description: tlsSan lists additional host names and IP
-                              addresses for the server certificate (tls-san).
                             items:
                               type: string
                             type: array
                         type: object
                       version:
-                        description: version has no effect. The K3s version comes
-                          from the Machine.
                         type: string
                     type: object
                 type: object

@@ -48,134 +48,70 @@ spec:
         description: KThreesControlPlane is the control plane of a K3s cluster.
         properties:
           apiVersion:
-            description: |-
-              APIVersion defines the versioned schema of this representation of an object.
-              Servers should convert recognized schemas to the latest internal value, and
-              may reject unrecognized values.
-              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
             type: string
           kind:
-            description: |-
-              Kind is a string value representing the REST resource this object represents.
-              Servers may infer this from the endpoint the client submits requests to.
-              Cannot be updated.
-              In CamelCase.
-              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
             type: string
           metadata:
             type: object
           spec:
-            description: spec is the desired state of the control plane.
             properties:
               infrastructureTemplate:
-                description: infrastructureTemplate references the infrastructure
-                  machine template.
                 properties:
                   apiVersion:
-                    description: API version of the referent.
                     type: string
                   fieldPath:
-                    description: |-
-                      If referring to a piece of an object instead of an entire object, this string
-                      should contain a valid JSON/Go field access statement, such as desiredState.manifest.containers[2].
-                      For example, if the object reference is to a container within a pod, this would take on a value like:
-                      "spec.containers{name}" (where "name" refers to the name of the container that triggered
-                      the event) or if no container name is specified "spec.containers[2]" (container with
-                      index 2 in this pod). This syntax is chosen only to have some well-defined way of
-                      referencing a part of an object.
                     type: string
                   kind:
-                    description: |-
-                      Kind of the referent.
-                      More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
                     type: string
                   name:
-                    description: |-
-                      Name of the referent.
-                      More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
                     type: string
                   namespace:
-                    description: |-
-                      Namespace of the referent.
-                      More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces/
                     type: string
                   resourceVersion:
-                    description: |-
-                      Specific resourceVersion to which this reference is made, if any.
-                      More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#concurrency-control-and-consistency
                     type: string
                   uid:
-                    description: |-
-                      UID of the referent.
-                      More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#uids
                     type: string
                 type: object
                 x-kubernetes-map-type: atomic
               kthreesConfigSpec:
-                description: kthreesConfigSpec is the configuration of the servers.
                 properties:
                   agentConfig:
-                    description: agentConfig configures the K3s agent, which runs
-                      on servers and workers.
                     properties:
                       airGapped:
-                        description: airGapped disables downloads. The install script
-                          and the K3s binary must already be on the machine.
                         type: boolean
                       kubeProxyArgs:
-                        description: kubeProxyArgs lists additional kube-proxy flags,
-                          each as name=value (kube-proxy-arg).
                         items:
                           type: string
                         type: array
                       kubeletArgs:
-                        description: kubeletArgs lists additional kubelet flags, each
-                          as name=value (kubelet-arg).
                         items:
                           type: string
                         type: array
                       nodeLabels:
-                        description: nodeLabels lists the labels that the Node registers
-                          with (node-label).
                         items:
                           type: string
                         type: array
                       nodeName:
-                        description: nodeName is the name of the Node (node-name).
                         type: string
                       nodeTaints:
-                        description: nodeTaints lists the taints that the Node registers
-                          with (node-taint).
                         items:
                           type: string
                         type: array
                       privateRegistry:
-                        description: privateRegistry is the path of the registries
-                          file on the machine (private-registry).
                         type: string
                     type: object
                   files:
-                    description: files are written to the machine before K3s is installed.
                     items:
-                      description: File is a file that is written to the machine.
                       properties:
                         content:
-                          description: content is the inline content of the file.
                           type: string
                         contentFrom:
-                          description: contentFrom references a Secret that holds
-                            the content.
                           properties:
                             secret:
-                              description: secret selects the Secret key that holds
-                                the content.
                               properties:
                                 key:
-                                  description: key is the key to read from the Secret's
-                                    data.
                                   type: string
                                 name:
-                                  description: name is the name of the Secret.
                                   type: string
                               required:
                               - key
@@ -185,207 +121,133 @@ spec:
                           - secret
                           type: object
                         encoding:
-                          description: encoding specifies how the file content is
-                            encoded.
                           enum:
                           - base64
                           - gzip
                           - gzip+base64
                           type: string
                         owner:
-                          description: owner is the owner of the file, as user:group.
                           type: string
                         path:
-                          description: path is the path of the file on the machine.
                           type: string
                         permissions:
-                          description: permissions is the file mode in octal notation.
                           type: string
                       required:
                       - path
                       type: object
                     type: array
                   postK3sCommands:
-                    description: postK3sCommands run after K3s has started. A failing
-                      command does not stop the bootstrap.
                     items:
                       type: string
                     type: array
                   preK3sCommands:
-                    description: preK3sCommands run before K3s is installed. A failing
-                      command does not stop the bootstrap.
                     items:
                       type: string
                     type: array
                   serverConfig:
-                    description: serverConfig configures the K3s server.
                     properties:
                       advertiseAddress:
-                        description: advertiseAddress is the address kube-apiserver
-                          advertises (advertise-address).
                         type: string
                       advertisePort:
-                        description: advertisePort is the port kube-apiserver advertises
-                          (advertise-port).
                         type: string
                       bindAddress:
-                        description: bindAddress is the address K3s listens on (bind-address).
                         type: string
                       clusterCidr:
-                        description: clusterCidr is a comma-separated list of pod
-                          CIDRs (cluster-cidr).
                         type: string
                       clusterDNS:
-                        description: clusterDNS is a comma-separated list of IP addresses
-                          for the cluster DNS Service (cluster-dns).
                         type: string
                       clusterDomain:
-                        description: clusterDomain is the DNS domain of the cluster
-                          (cluster-domain).
                         type: string
                       disableComponents:
-                        description: disableComponents lists the packaged components
-                          that K3s should not deploy, for example traefik (disable).
                         items:
                           type: string
                         type: array
                       disableExternalCloudProvider:
-                        description: |-
-                          disableExternalCloudProvider makes K3s use its built-in cloud controller instead of an external one. The field takes effect
-                          only in v1beta1 objects.
                         type: boolean
                       httpsListenPort:
-                        description: httpsListenPort is the port of the kube-apiserver
-                          (https-listen-port).
                         type: string
                       kubeAPIServerArg:
-                        description: kubeAPIServerArg lists additional kube-apiserver
-                          flags, each as name=value (kube-apiserver-arg).
                         items:
                           type: string
                         type: array
                       kubeControllerManagerArgs:
-                        description: kubeControllerManagerArgs lists additional kube-controller-manager
-                          flags, each as name=value (kube-controller-manager-arg).
                         items:
                           type: string
                         type: array
                       kubeSchedulerArgs:
-                        description: kubeSchedulerArgs lists additional kube-scheduler
-                          flags, each as name=value (kube-scheduler-arg).
                         items:
                           type: string
                         type: array
                       serviceCidr:
-                        description: serviceCidr is a comma-separated list of Service
-                          CIDRs (service-cidr).
                         type: string
                       tlsSan:
-                        description: tlsSan lists additional host names and IP addresses
-                          for the server certificate (tls-san).
                         items:
                           type: string
                         type: array
                     type: object
                   version:
-                    description: version has no effect. The K3s version comes from
-                      the Machine.
                     type: string
                 type: object
               machineTemplate:
-                description: machineTemplate describes the control plane Machines.
                 properties:
                   metadata:
-                    description: metadata is propagated to the Machines.
                     properties:
                       annotations:
                         additionalProperties:
                           type: string
-                        description: annotations are added to the Machines.
                         type: object
                       labels:
                         additionalProperties:
                           type: string
-                        description: labels are added to the Machines.
                         type: object
                     type: object
                 type: object
               nodeDrainTimeout:
-                description: nodeDrainTimeout is the maximum time to drain a Node,
-                  for example 5m0s.
                 type: string
               remediationStrategy:
-                description: remediationStrategy controls how unhealthy Machines are
-                  replaced.
                 properties:
                   maxRetry:
-                    description: maxRetry is the maximum number of retries when a
-                      replacement Machine also fails. Defaults to no limit.
                     format: int32
                     maximum: 2147483647
                     minimum: -2147483648
                     type: integer
                   minHealthyPeriod:
-                    description: |-
-                      minHealthyPeriod is how long a replacement Machine must stay healthy before the remediation retry count is reset. Defaults to
-                      1h.
                     type: string
                   retryPeriod:
-                    description: retryPeriod is the minimum time between two remediation
-                      retries, for example 2m0s.
                     type: string
                 type: object
               replicas:
-                description: replicas is the number of servers. Defaults to 1.
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648
                 type: integer
               upgradeAfter:
-                description: upgradeAfter schedules a rollout. Once this time has
-                  passed, all Machines that were created before it are replaced.
                 format: date-time
                 type: string
               version:
-                description: version is the K3s version of the servers.
                 type: string
             required:
             - infrastructureTemplate
             - version
             type: object
           status:
-            description: status is the observed state of the control plane.
             properties:
               conditions:
-                description: conditions represent the observations of the control
-                  plane's current state.
                 items:
-                  description: Condition is a condition in the format that Cluster
-                    API used before v1beta2.
                   properties:
                     lastTransitionTime:
-                      description: lastTransitionTime is the time of the last status
-                        change.
                       format: date-time
                       pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     message:
-                      description: message is a human-readable description of the
-                        status.
                       type: string
                     reason:
-                      description: reason is the reason for the condition's last transition,
-                        in CamelCase.
                       type: string
                     severity:
-                      description: severity indicates how serious the condition is.
-                        It is set only when the status is False.
                       type: string
                     status:
-                      description: 'status of the condition: True, False or Unknown.'
                       type: string
                     type:
-                      description: type of the condition.
                       type: string
                   required:
                   - lastTransitionTime
@@ -394,33 +256,21 @@ spec:
                   type: object
                 type: array
               failureMessage:
-                description: failureMessage is no longer set. See conditions instead.
                 type: string
               failureReason:
-                description: failureReason is no longer set. See conditions instead.
                 type: string
               initialized:
-                description: initialized is true once the control plane has accepted
-                  requests.
                 type: boolean
               lastRemediation:
-                description: lastRemediation describes the most recent remediation
-                  of an unhealthy Machine.
                 properties:
                   machine:
-                    description: machine is the name of the Machine that was replaced.
                     type: string
                   retryCount:
-                    description: |-
-                      retryCount is the number of consecutive remediation retries. It is reset when a replacement Machine stays healthy for the
-                      minimum healthy period.
                     format: int32
                     maximum: 2147483647
                     minimum: -2147483648
                     type: integer
                   timestamp:
-                    description: timestamp is the time when the unhealthy Machine
-                      was remediated.
                     format: date-time
                     pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
@@ -430,39 +280,28 @@ spec:
                 - timestamp
                 type: object
               observedGeneration:
-                description: observedGeneration is the latest generation that was
-                  reconciled.
                 format: int64
                 type: integer
               ready:
-                description: ready is true if the control plane accepts requests.
                 type: boolean
               readyReplicas:
-                description: readyReplicas is the number of ready servers.
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648
                 type: integer
               replicas:
-                description: replicas is the number of Machines.
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648
                 type: integer
               selector:
-                description: selector is the label selector for the control plane
-                  Machines.
                 type: string
               unavailableReplicas:
-                description: unavailableReplicas is the number of Machines that aren't
-                  available.
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648
                 type: integer
               updatedReplicas:
-                description: updatedReplicas is the number of Machines that match
-                  the spec.
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648
@@ -504,94 +343,54 @@ spec:
         description: KThreesControlPlane is the control plane of a K3s cluster.
         properties:
           apiVersion:
-            description: |-
-              APIVersion defines the versioned schema of this representation of an object.
-              Servers should convert recognized schemas to the latest internal value, and
-              may reject unrecognized values.
-              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
             type: string
           kind:
-            description: |-
-              Kind is a string value representing the REST resource this object represents.
-              Servers may infer this from the endpoint the client submits requests to.
-              Cannot be updated.
-              In CamelCase.
-              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
             type: string
           metadata:
             type: object
           spec:
-            description: spec is the desired state of the control plane.
             properties:
               kthreesConfigSpec:
-                description: kthreesConfigSpec is the configuration of the servers.
                 properties:
                   agentConfig:
-                    description: agentConfig configures the K3s agent, which runs
-                      on servers and workers.
                     properties:
                       airGapped:
-                        description: airGapped disables downloads. The install script
-                          and the K3s binary must already be on the machine.
                         type: boolean
                       airGappedInstallScriptPath:
-                        description: airGappedInstallScriptPath is the path of the
-                          install script, if airGapped is true. Defaults to /opt/install.sh.
                         type: string
                       kubeProxyArgs:
-                        description: kubeProxyArgs lists additional kube-proxy flags,
-                          each as name=value (kube-proxy-arg).
                         items:
                           type: string
                         type: array
                       kubeletArgs:
-                        description: kubeletArgs lists additional kubelet flags, each
-                          as name=value (kubelet-arg).
                         items:
                           type: string
                         type: array
                       nodeLabels:
-                        description: nodeLabels lists the labels that the Node registers
-                          with (node-label).
                         items:
                           type: string
                         type: array
                       nodeName:
-                        description: nodeName is the name of the Node (node-name).
                         type: string
                       nodeTaints:
-                        description: nodeTaints lists the taints that the Node registers
-                          with (node-taint).
                         items:
                           type: string
                         type: array
                       privateRegistry:
-                        description: privateRegistry is the path of the registries
-                          file on the machine (private-registry).
                         type: string
                     type: object
                   files:
-                    description: files are written to the machine before K3s is installed.
                     items:
-                      description: File is a file that is written to the machine.
                       properties:
                         content:
-                          description: content is the inline content of the file.
                           type: string
                         contentFrom:
-                          description: contentFrom references a Secret that holds
-                            the content.
                           properties:
                             secret:
-                              description: secret selects the Secret key that holds
-                                the content.
                               properties:
                                 key:
-                                  description: key is the key to read from the Secret's
-                                    data.
                                   type: string
                                 name:
-                                  description: name is the name of the Secret.
                                   type: string
                               required:
                               - key
@@ -601,278 +400,164 @@ spec:
                           - secret
                           type: object
                         encoding:
-                          description: encoding specifies how the file content is
-                            encoded.
                           enum:
                           - base64
                           - gzip
                           - gzip+base64
                           type: string
                         owner:
-                          description: owner is the owner of the file, as user:group.
                           type: string
                         path:
-                          description: path is the path of the file on the machine.
                           type: string
                         permissions:
-                          description: permissions is the file mode in octal notation.
                           type: string
                       required:
                       - path
                       type: object
                     type: array
                   postK3sCommands:
-                    description: postK3sCommands run after K3s has started. A failing
-                      command does not stop the bootstrap.
                     items:
                       type: string
                     type: array
                   preK3sCommands:
-                    description: preK3sCommands run before K3s is installed. A failing
-                      command does not stop the bootstrap.
                     items:
                       type: string
                     type: array
                   serverConfig:
-                    description: serverConfig configures the K3s server.
                     properties:
                       advertiseAddress:
-                        description: advertiseAddress is the address kube-apiserver
-                          advertises (advertise-address).
                         type: string
                       advertisePort:
-                        description: advertisePort is the port kube-apiserver advertises
-                          (advertise-port).
                         type: string
                       bindAddress:
-                        description: bindAddress is the address K3s listens on (bind-address).
                         type: string
                       cloudProviderName:
-                        description: |-
-                          cloudProviderName sets the kubelet's cloud-provider flag on servers and workers. Defaults to "external". An empty string
-                          omits the flag.
                         type: string
                       clusterCidr:
-                        description: clusterCidr is a comma-separated list of pod
-                          CIDRs (cluster-cidr).
                         type: string
                       clusterDNS:
-                        description: clusterDNS is a comma-separated list of IP addresses
-                          for the cluster DNS Service (cluster-dns).
                         type: string
                       clusterDomain:
-                        description: clusterDomain is the DNS domain of the cluster
-                          (cluster-domain).
                         type: string
                       disableCloudController:
-                        description: disableCloudController disables the built-in
-                          cloud controller of K3s (disable-cloud-controller). Defaults
-                          to true.
                         type: boolean
                       disableComponents:
-                        description: disableComponents lists the packaged components
-                          that K3s should not deploy, for example traefik (disable).
                         items:
                           type: string
                         type: array
                       disableExternalCloudProvider:
-                        description: |-
-                          disableExternalCloudProvider makes K3s use its built-in cloud controller instead of an external one. The field takes effect
-                          only in v1beta1 objects.
                         type: boolean
                       etcdProxyImage:
-                        description: etcdProxyImage has no effect, because the etcd
-                          proxy is no longer deployed.
                         type: string
                       httpsListenPort:
-                        description: httpsListenPort is the port of the kube-apiserver
-                          (https-listen-port).
                         type: string
                       kubeAPIServerArg:
-                        description: kubeAPIServerArg lists additional kube-apiserver
-                          flags, each as name=value (kube-apiserver-arg).
                         items:
                           type: string
                         type: array
                       kubeControllerManagerArgs:
-                        description: kubeControllerManagerArgs lists additional kube-controller-manager
-                          flags, each as name=value (kube-controller-manager-arg).
                         items:
                           type: string
                         type: array
                       kubeSchedulerArgs:
-                        description: kubeSchedulerArgs lists additional kube-scheduler
-                          flags, each as name=value (kube-scheduler-arg).
                         items:
                           type: string
                         type: array
                       serviceCidr:
-                        description: serviceCidr is a comma-separated list of Service
-                          CIDRs (service-cidr).
                         type: string
                       systemDefaultRegistry:
-                        description: systemDefaultRegistry is the container registry
-                          from which K3s pulls its system images (system-default-registry).
                         type: string
                       tlsSan:
-                        description: tlsSan lists additional host names and IP addresses
-                          for the server certificate (tls-san).
                         items:
                           type: string
                         type: array
                     type: object
                   version:
-                    description: version has no effect. The K3s version comes from
-                      the Machine.
                     type: string
                 type: object
               machineTemplate:
-                description: machineTemplate describes the control plane Machines.
                 properties:
                   infrastructureRef:
-                    description: infrastructureRef references the infrastructure machine
-                      template.
                     properties:
                       apiVersion:
-                        description: API version of the referent.
                         type: string
                       fieldPath:
-                        description: |-
-                          If referring to a piece of an object instead of an entire object, this string
-                          should contain a valid JSON/Go field access statement, such as desiredState.manifest.containers[2].
-                          For example, if the object reference is to a container within a pod, this would take on a value like:
-                          "spec.containers{name}" (where "name" refers to the name of the container that triggered
-                          the event) or if no container name is specified "spec.containers[2]" (container with
-                          index 2 in this pod). This syntax is chosen only to have some well-defined way of
-                          referencing a part of an object.
                         type: string
                       kind:
-                        description: |-
-                          Kind of the referent.
-                          More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
                         type: string
                       name:
-                        description: |-
-                          Name of the referent.
-                          More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
                         type: string
                       namespace:
-                        description: |-
-                          Namespace of the referent.
-                          More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces/
                         type: string
                       resourceVersion:
-                        description: |-
-                          Specific resourceVersion to which this reference is made, if any.
-                          More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#concurrency-control-and-consistency
                         type: string
                       uid:
-                        description: |-
-                          UID of the referent.
-                          More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#uids
                         type: string
                     type: object
                     x-kubernetes-map-type: atomic
                   metadata:
-                    description: metadata is propagated to the Machines.
                     properties:
                       annotations:
                         additionalProperties:
                           type: string
-                        description: annotations are added to the Machines.
                         type: object
                       labels:
                         additionalProperties:
                           type: string
-                        description: labels are added to the Machines.
                         type: object
                     type: object
                   nodeDeletionTimeout:
-                    description: nodeDeletionTimeout is the maximum time to retry
-                      deleting a Node, for example 10s.
                     type: string
                   nodeDrainTimeout:
-                    description: nodeDrainTimeout is the maximum time to drain a Node,
-                      for example 5m0s.
                     type: string
                   nodeVolumeDetachTimeout:
-                    description: nodeVolumeDetachTimeout is the maximum time to wait
-                      for a Node's volumes to detach, for example 5m0s.
                     type: string
                 required:
                 - infrastructureRef
                 type: object
               remediationStrategy:
-                description: remediationStrategy controls how unhealthy Machines are
-                  replaced.
                 properties:
                   maxRetry:
-                    description: maxRetry is the maximum number of retries when a
-                      replacement Machine also fails. Defaults to no limit.
                     format: int32
                     maximum: 2147483647
                     minimum: -2147483648
                     type: integer
                   minHealthyPeriod:
-                    description: |-
-                      minHealthyPeriod is how long a replacement Machine must stay healthy before the remediation retry count is reset. Defaults to
-                      1h.
                     type: string
                   retryPeriod:
-                    description: retryPeriod is the minimum time between two remediation
-                      retries, for example 2m0s.
                     type: string
                 type: object
               replicas:
-                description: replicas is the number of servers. Defaults to 1.
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648
                 type: integer
               rolloutAfter:
-                description: rolloutAfter schedules a rollout. Once this time has
-                  passed, all Machines that were created before it are replaced.
                 format: date-time
                 type: string
               version:
-                description: version is the K3s version of the servers.
                 type: string
             required:
             - version
             type: object
           status:
-            description: status is the observed state of the control plane.
             properties:
               conditions:
-                description: conditions represent the observations of the control
-                  plane's current state.
                 items:
-                  description: Condition is a condition in the format that Cluster
-                    API used before v1beta2.
                   properties:
                     lastTransitionTime:
-                      description: lastTransitionTime is the time of the last status
-                        change.
                       format: date-time
                       pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     message:
-                      description: message is a human-readable description of the
-                        status.
                       type: string
                     reason:
-                      description: reason is the reason for the condition's last transition,
-                        in CamelCase.
                       type: string
                     severity:
-                      description: severity indicates how serious the condition is.
-                        It is set only when the status is False.
                       type: string
                     status:
-                      description: 'status of the condition: True, False or Unknown.'
                       type: string
                     type:
-                      description: type of the condition.
                       type: string
                   required:
                   - lastTransitionTime
@@ -881,33 +566,21 @@ spec:
                   type: object
                 type: array
               failureMessage:
-                description: failureMessage is no longer set. See conditions instead.
                 type: string
               failureReason:
-                description: failureReason is no longer set. See conditions instead.
                 type: string
               initialized:
-                description: initialized is true once the control plane has accepted
-                  requests.
                 type: boolean
               lastRemediation:
-                description: lastRemediation describes the most recent remediation
-                  of an unhealthy Machine.
                 properties:
                   machine:
-                    description: machine is the name of the Machine that was replaced.
                     type: string
                   retryCount:
-                    description: |-
-                      retryCount is the number of consecutive remediation retries. It is reset when a replacement Machine stays healthy for the
-                      minimum healthy period.
                     format: int32
                     maximum: 2147483647
                     minimum: -2147483648
                     type: integer
                   timestamp:
-                    description: timestamp is the time when the unhealthy Machine
-                      was remediated.
                     format: date-time
                     pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
@@ -917,45 +590,33 @@ spec:
                 - timestamp
                 type: object
               observedGeneration:
-                description: observedGeneration is the latest generation that was
-                  reconciled.
                 format: int64
                 type: integer
               ready:
-                description: ready is true if the control plane accepts requests.
                 type: boolean
               readyReplicas:
-                description: readyReplicas is the number of ready servers.
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648
                 type: integer
               replicas:
-                description: replicas is the number of Machines.
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648
                 type: integer
               selector:
-                description: selector is the label selector for the control plane
-                  Machines.
                 type: string
               unavailableReplicas:
-                description: unavailableReplicas is the number of Machines that aren't
-                  available.
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648
                 type: integer
               updatedReplicas:
-                description: updatedReplicas is the number of Machines that match
-                  the spec.
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648
                 type: integer
               version:
-                description: version is the lowest K3s version that any server runs.
                 type: string
             type: object
         type: object
@@ -3509,261 +3170,209 @@ spec:
           message: serverConfig.clusterCidr is immutable, because K3s requires the
             same value on all servers. Restore the previous value, or create a new
             cluster
-          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.clusterCidr)) ? self.spec.kthreesConfigSpec.serverConfig.clusterCidr
-            : ((has(self.status) && has(self.status.inheritedNetwork) && has(self.status.inheritedNetwork.clusterCidr))
-            ? self.status.inheritedNetwork.clusterCidr : [''10.42.0.0/16''])) == ((has(oldSelf.spec)
-            && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.clusterCidr)) ? oldSelf.spec.kthreesConfigSpec.serverConfig.clusterCidr
-            : ((has(self.status) && has(self.status.inheritedNetwork) && has(self.status.inheritedNetwork.clusterCidr))
-            ? self.status.inheritedNetwork.clusterCidr : [''10.42.0.0/16''])) || (has(self.spec)
-            && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+          rule: '(self.?spec.?kthreesConfigSpec.?serverConfig.?clusterCidr.hasValue()
+            ? self.spec.kthreesConfigSpec.serverConfig.clusterCidr : (self.?status.?inheritedNetwork.?clusterCidr.hasValue()
+            ? self.status.inheritedNetwork.clusterCidr : [''10.42.0.0/16''])) == (oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?clusterCidr.hasValue()
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.clusterCidr : (self.?status.?inheritedNetwork.?clusterCidr.hasValue()
+            ? self.status.inheritedNetwork.clusterCidr : [''10.42.0.0/16''])) || self.?spec.?kthreesConfigSpec.?files.hasValue()
             && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
-            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
-            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+            || oldSelf.?spec.?kthreesConfigSpec.?files.hasValue() && oldSelf.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || self.?status.?conditions.hasValue()
+            && self.status.conditions.exists(c, c.type == ''SpecValid'' && c.reason
+            == ''Invalid'')'
         - fieldPath: .spec.kthreesConfigSpec.serverConfig.clusterDNS
           message: serverConfig.clusterDNS is immutable, because K3s requires the
             same value on all servers. Restore the previous value, or create a new
             cluster
-          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.clusterDNS)) ? self.spec.kthreesConfigSpec.serverConfig.clusterDNS
-            : [''10.43.0.10'']) == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig) && has(oldSelf.spec.kthreesConfigSpec.serverConfig.clusterDNS))
+          rule: '(self.?spec.?kthreesConfigSpec.?serverConfig.?clusterDNS.hasValue()
+            ? self.spec.kthreesConfigSpec.serverConfig.clusterDNS : [''10.43.0.10''])
+            == (oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?clusterDNS.hasValue()
             ? oldSelf.spec.kthreesConfigSpec.serverConfig.clusterDNS : [''10.43.0.10''])
-            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
-            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            || self.?spec.?kthreesConfigSpec.?files.hasValue() && self.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || oldSelf.?spec.?kthreesConfigSpec.?files.hasValue()
             && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
-            c.type == ''SpecValid'' && c.reason == ''Invalid'') || (has(self.spec)
-            && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.clusterDNS)) != (has(oldSelf.spec)
-            && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.clusterDNS)) && ((has(self.spec)
-            && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.serviceCidr)) ? self.spec.kthreesConfigSpec.serverConfig.serviceCidr
-            != [''10.43.0.0/16''] : (has(self.status) && has(self.status.inheritedNetwork)
-            && has(self.status.inheritedNetwork.serviceCidr)))'
+            || self.?status.?conditions.hasValue() && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'') || self.?spec.?kthreesConfigSpec.?serverConfig.?clusterDNS.hasValue()
+            != oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?clusterDNS.hasValue()
+            && (self.?spec.?kthreesConfigSpec.?serverConfig.?serviceCidr.hasValue()
+            ? self.spec.kthreesConfigSpec.serverConfig.serviceCidr != [''10.43.0.0/16'']
+            : self.?status.?inheritedNetwork.?serviceCidr.hasValue())'
         - fieldPath: .spec.kthreesConfigSpec.serverConfig.clusterDomain
           message: serverConfig.clusterDomain is immutable, because K3s requires the
             same value on all servers. Restore the previous value, or create a new
             cluster
-          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.clusterDomain)) ? self.spec.kthreesConfigSpec.serverConfig.clusterDomain
-            : ((has(self.status) && has(self.status.inheritedNetwork) && has(self.status.inheritedNetwork.clusterDomain))
+          rule: '(self.?spec.?kthreesConfigSpec.?serverConfig.?clusterDomain.hasValue()
+            ? self.spec.kthreesConfigSpec.serverConfig.clusterDomain : (self.?status.?inheritedNetwork.?clusterDomain.hasValue()
             ? self.status.inheritedNetwork.clusterDomain : ''cluster.local'')) ==
-            ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.clusterDomain)) ? oldSelf.spec.kthreesConfigSpec.serverConfig.clusterDomain
-            : ((has(self.status) && has(self.status.inheritedNetwork) && has(self.status.inheritedNetwork.clusterDomain))
+            (oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?clusterDomain.hasValue()
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.clusterDomain : (self.?status.?inheritedNetwork.?clusterDomain.hasValue()
             ? self.status.inheritedNetwork.clusterDomain : ''cluster.local'')) ||
-            (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
-            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            self.?spec.?kthreesConfigSpec.?files.hasValue() && self.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || oldSelf.?spec.?kthreesConfigSpec.?files.hasValue()
             && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            || self.?status.?conditions.hasValue() && self.status.conditions.exists(c,
             c.type == ''SpecValid'' && c.reason == ''Invalid'')'
         - fieldPath: .spec.kthreesConfigSpec.serverConfig.disableCloudController
           message: serverConfig.disableCloudController is immutable, because K3s requires
             the same value on all servers. Restore the previous value, or create a
             new cluster
-          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.disableCloudController))
+          rule: '(self.?spec.?kthreesConfigSpec.?serverConfig.?disableCloudController.hasValue()
             ? self.spec.kthreesConfigSpec.serverConfig.disableCloudController : true)
-            == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.disableCloudController))
+            == (oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?disableCloudController.hasValue()
             ? oldSelf.spec.kthreesConfigSpec.serverConfig.disableCloudController :
-            true) || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
-            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            true) || self.?spec.?kthreesConfigSpec.?files.hasValue() && self.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || oldSelf.?spec.?kthreesConfigSpec.?files.hasValue()
             && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            || self.?status.?conditions.hasValue() && self.status.conditions.exists(c,
             c.type == ''SpecValid'' && c.reason == ''Invalid'')'
         - fieldPath: .spec.kthreesConfigSpec.serverConfig.disableHelmController
           message: serverConfig.disableHelmController is immutable, because K3s requires
             the same value on all servers. Restore the previous value, or create a
             new cluster
-          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.disableHelmController))
+          rule: '(self.?spec.?kthreesConfigSpec.?serverConfig.?disableHelmController.hasValue()
             ? self.spec.kthreesConfigSpec.serverConfig.disableHelmController : false)
-            == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.disableHelmController))
+            == (oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?disableHelmController.hasValue()
             ? oldSelf.spec.kthreesConfigSpec.serverConfig.disableHelmController :
-            false) || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
-            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            false) || self.?spec.?kthreesConfigSpec.?files.hasValue() && self.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || oldSelf.?spec.?kthreesConfigSpec.?files.hasValue()
             && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            || self.?status.?conditions.hasValue() && self.status.conditions.exists(c,
             c.type == ''SpecValid'' && c.reason == ''Invalid'')'
         - fieldPath: .spec.kthreesConfigSpec.serverConfig.disableNetworkPolicy
           message: serverConfig.disableNetworkPolicy is immutable, because K3s requires
             the same value on all servers. Restore the previous value, or create a
             new cluster
-          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.disableNetworkPolicy))
+          rule: '(self.?spec.?kthreesConfigSpec.?serverConfig.?disableNetworkPolicy.hasValue()
             ? self.spec.kthreesConfigSpec.serverConfig.disableNetworkPolicy : false)
-            == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.disableNetworkPolicy))
+            == (oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?disableNetworkPolicy.hasValue()
             ? oldSelf.spec.kthreesConfigSpec.serverConfig.disableNetworkPolicy : false)
-            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
-            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            || self.?spec.?kthreesConfigSpec.?files.hasValue() && self.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || oldSelf.?spec.?kthreesConfigSpec.?files.hasValue()
             && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            || self.?status.?conditions.hasValue() && self.status.conditions.exists(c,
             c.type == ''SpecValid'' && c.reason == ''Invalid'')'
         - fieldPath: .spec.kthreesConfigSpec.serverConfig.egressSelectorMode
           message: serverConfig.egressSelectorMode is immutable, because K3s requires
             the same value on all servers. Restore the previous value, or create a
             new cluster
-          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.egressSelectorMode)) ?
-            self.spec.kthreesConfigSpec.serverConfig.egressSelectorMode : ''agent'')
-            == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.egressSelectorMode))
+          rule: '(self.?spec.?kthreesConfigSpec.?serverConfig.?egressSelectorMode.hasValue()
+            ? self.spec.kthreesConfigSpec.serverConfig.egressSelectorMode : ''agent'')
+            == (oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?egressSelectorMode.hasValue()
             ? oldSelf.spec.kthreesConfigSpec.serverConfig.egressSelectorMode : ''agent'')
-            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
-            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            || self.?spec.?kthreesConfigSpec.?files.hasValue() && self.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || oldSelf.?spec.?kthreesConfigSpec.?files.hasValue()
             && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            || self.?status.?conditions.hasValue() && self.status.conditions.exists(c,
             c.type == ''SpecValid'' && c.reason == ''Invalid'')'
         - fieldPath: .spec.kthreesConfigSpec.serverConfig.embeddedRegistry
           message: serverConfig.embeddedRegistry is immutable, because K3s requires
             the same value on all servers. Restore the previous value, or create a
             new cluster
-          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.embeddedRegistry)) ? self.spec.kthreesConfigSpec.serverConfig.embeddedRegistry
-            : false) == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig) && has(oldSelf.spec.kthreesConfigSpec.serverConfig.embeddedRegistry))
+          rule: '(self.?spec.?kthreesConfigSpec.?serverConfig.?embeddedRegistry.hasValue()
+            ? self.spec.kthreesConfigSpec.serverConfig.embeddedRegistry : false) ==
+            (oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?embeddedRegistry.hasValue()
             ? oldSelf.spec.kthreesConfigSpec.serverConfig.embeddedRegistry : false)
-            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
-            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            || self.?spec.?kthreesConfigSpec.?files.hasValue() && self.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || oldSelf.?spec.?kthreesConfigSpec.?files.hasValue()
             && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            || self.?status.?conditions.hasValue() && self.status.conditions.exists(c,
             c.type == ''SpecValid'' && c.reason == ''Invalid'')'
         - fieldPath: .spec.kthreesConfigSpec.serverConfig.flannelBackend
           message: serverConfig.flannelBackend is immutable, because K3s requires
             the same value on all servers. Restore the previous value, or create a
             new cluster
-          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.flannelBackend)) ? self.spec.kthreesConfigSpec.serverConfig.flannelBackend
-            : ''vxlan'') == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig) && has(oldSelf.spec.kthreesConfigSpec.serverConfig.flannelBackend))
+          rule: '(self.?spec.?kthreesConfigSpec.?serverConfig.?flannelBackend.hasValue()
+            ? self.spec.kthreesConfigSpec.serverConfig.flannelBackend : ''vxlan'')
+            == (oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?flannelBackend.hasValue()
             ? oldSelf.spec.kthreesConfigSpec.serverConfig.flannelBackend : ''vxlan'')
-            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
-            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            || self.?spec.?kthreesConfigSpec.?files.hasValue() && self.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || oldSelf.?spec.?kthreesConfigSpec.?files.hasValue()
             && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            || self.?status.?conditions.hasValue() && self.status.conditions.exists(c,
             c.type == ''SpecValid'' && c.reason == ''Invalid'')'
         - fieldPath: .spec.kthreesConfigSpec.serverConfig.flannelExternalIP
           message: serverConfig.flannelExternalIP is immutable, because K3s requires
             the same value on all servers. Restore the previous value, or create a
             new cluster
-          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.flannelExternalIP)) ?
-            self.spec.kthreesConfigSpec.serverConfig.flannelExternalIP : false) ==
-            ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.flannelExternalIP))
+          rule: '(self.?spec.?kthreesConfigSpec.?serverConfig.?flannelExternalIP.hasValue()
+            ? self.spec.kthreesConfigSpec.serverConfig.flannelExternalIP : false)
+            == (oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?flannelExternalIP.hasValue()
             ? oldSelf.spec.kthreesConfigSpec.serverConfig.flannelExternalIP : false)
-            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
-            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            || self.?spec.?kthreesConfigSpec.?files.hasValue() && self.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || oldSelf.?spec.?kthreesConfigSpec.?files.hasValue()
             && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            || self.?status.?conditions.hasValue() && self.status.conditions.exists(c,
             c.type == ''SpecValid'' && c.reason == ''Invalid'')'
         - fieldPath: .spec.kthreesConfigSpec.serverConfig.flannelIPv6Masq
           message: serverConfig.flannelIPv6Masq is immutable, because K3s requires
             the same value on all servers. Restore the previous value, or create a
             new cluster
-          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.flannelIPv6Masq)) ? self.spec.kthreesConfigSpec.serverConfig.flannelIPv6Masq
-            : false) == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig) && has(oldSelf.spec.kthreesConfigSpec.serverConfig.flannelIPv6Masq))
+          rule: '(self.?spec.?kthreesConfigSpec.?serverConfig.?flannelIPv6Masq.hasValue()
+            ? self.spec.kthreesConfigSpec.serverConfig.flannelIPv6Masq : false) ==
+            (oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?flannelIPv6Masq.hasValue()
             ? oldSelf.spec.kthreesConfigSpec.serverConfig.flannelIPv6Masq : false)
-            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
-            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            || self.?spec.?kthreesConfigSpec.?files.hasValue() && self.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || oldSelf.?spec.?kthreesConfigSpec.?files.hasValue()
             && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            || self.?status.?conditions.hasValue() && self.status.conditions.exists(c,
             c.type == ''SpecValid'' && c.reason == ''Invalid'')'
         - fieldPath: .spec.kthreesConfigSpec.serverConfig.secretsEncryption
           message: serverConfig.secretsEncryption is immutable, because K3s requires
             the same value on all servers. Restore the previous value, or create a
             new cluster
-          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.secretsEncryption)) ?
-            self.spec.kthreesConfigSpec.serverConfig.secretsEncryption : ((has(self.spec)
-            && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.profile))
-            || ((has(self.status) && has(self.status.secretsEncryption)) && self.status.secretsEncryption)))
-            == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.secretsEncryption))
-            ? oldSelf.spec.kthreesConfigSpec.serverConfig.secretsEncryption : ((has(oldSelf.spec)
-            && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.profile))
-            || ((has(self.status) && has(self.status.secretsEncryption)) && self.status.secretsEncryption)))
-            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
-            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+          rule: '(self.?spec.?kthreesConfigSpec.?serverConfig.?secretsEncryption.hasValue()
+            ? self.spec.kthreesConfigSpec.serverConfig.secretsEncryption : (self.?spec.?kthreesConfigSpec.?profile.hasValue()
+            || (self.?status.?secretsEncryption.hasValue() && self.status.secretsEncryption)))
+            == (oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?secretsEncryption.hasValue()
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.secretsEncryption : (oldSelf.?spec.?kthreesConfigSpec.?profile.hasValue()
+            || (self.?status.?secretsEncryption.hasValue() && self.status.secretsEncryption)))
+            || self.?spec.?kthreesConfigSpec.?files.hasValue() && self.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || oldSelf.?spec.?kthreesConfigSpec.?files.hasValue()
             && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
-            c.type == ''SpecValid'' && c.reason == ''Invalid'') || !(has(self.status)
-            && has(self.status.secretsEncryption)) && !((has(self.spec) && has(self.spec.kthreesConfigSpec)
-            && has(self.spec.kthreesConfigSpec.serverConfig) && has(self.spec.kthreesConfigSpec.serverConfig.secretsEncryption))
-            && (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.secretsEncryption)))
-            || (has(self.spec) && has(self.spec.restore))'
+            || self.?status.?conditions.hasValue() && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'') || !self.?status.?secretsEncryption.hasValue()
+            && !(self.?spec.?kthreesConfigSpec.?serverConfig.?secretsEncryption.hasValue()
+            && oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?secretsEncryption.hasValue())
+            || self.?spec.?restore.hasValue()'
         - fieldPath: .spec.kthreesConfigSpec.serverConfig.secretsEncryptionProvider
           message: serverConfig.secretsEncryptionProvider is immutable, because K3s
             requires the same value on all servers. Restore the previous value, or
             create a new cluster
-          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.secretsEncryptionProvider))
+          rule: '(self.?spec.?kthreesConfigSpec.?serverConfig.?secretsEncryptionProvider.hasValue()
             ? self.spec.kthreesConfigSpec.serverConfig.secretsEncryptionProvider :
-            ''aescbc'') == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig) && has(oldSelf.spec.kthreesConfigSpec.serverConfig.secretsEncryptionProvider))
+            ''aescbc'') == (oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?secretsEncryptionProvider.hasValue()
             ? oldSelf.spec.kthreesConfigSpec.serverConfig.secretsEncryptionProvider
-            : ''aescbc'') || (has(self.spec) && has(self.spec.kthreesConfigSpec) &&
-            has(self.spec.kthreesConfigSpec.files)) && self.spec.kthreesConfigSpec.files.exists(f,
-            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || (has(oldSelf.spec)
-            && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            : ''aescbc'') || self.?spec.?kthreesConfigSpec.?files.hasValue() && self.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || oldSelf.?spec.?kthreesConfigSpec.?files.hasValue()
             && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            || self.?status.?conditions.hasValue() && self.status.conditions.exists(c,
             c.type == ''SpecValid'' && c.reason == ''Invalid'')'
         - fieldPath: .spec.kthreesConfigSpec.serverConfig.serviceCidr
           message: serverConfig.serviceCidr is immutable, because K3s requires the
             same value on all servers. Restore the previous value, or create a new
             cluster
-          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.serviceCidr)) ? self.spec.kthreesConfigSpec.serverConfig.serviceCidr
-            : ((has(self.status) && has(self.status.inheritedNetwork) && has(self.status.inheritedNetwork.serviceCidr))
-            ? self.status.inheritedNetwork.serviceCidr : [''10.43.0.0/16''])) == ((has(oldSelf.spec)
-            && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.serviceCidr)) ? oldSelf.spec.kthreesConfigSpec.serverConfig.serviceCidr
-            : ((has(self.status) && has(self.status.inheritedNetwork) && has(self.status.inheritedNetwork.serviceCidr))
-            ? self.status.inheritedNetwork.serviceCidr : [''10.43.0.0/16''])) || (has(self.spec)
-            && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+          rule: '(self.?spec.?kthreesConfigSpec.?serverConfig.?serviceCidr.hasValue()
+            ? self.spec.kthreesConfigSpec.serverConfig.serviceCidr : (self.?status.?inheritedNetwork.?serviceCidr.hasValue()
+            ? self.status.inheritedNetwork.serviceCidr : [''10.43.0.0/16''])) == (oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?serviceCidr.hasValue()
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.serviceCidr : (self.?status.?inheritedNetwork.?serviceCidr.hasValue()
+            ? self.status.inheritedNetwork.serviceCidr : [''10.43.0.0/16''])) || self.?spec.?kthreesConfigSpec.?files.hasValue()
             && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
-            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
-            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+            || oldSelf.?spec.?kthreesConfigSpec.?files.hasValue() && oldSelf.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || self.?status.?conditions.hasValue()
+            && self.status.conditions.exists(c, c.type == ''SpecValid'' && c.reason
+            == ''Invalid'')'
         - fieldPath: .spec.kthreesConfigSpec.serverConfig.supervisorMetrics
           message: serverConfig.supervisorMetrics is immutable, because K3s requires
             the same value on all servers. Restore the previous value, or create a
             new cluster
-          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.supervisorMetrics)) ?
-            self.spec.kthreesConfigSpec.serverConfig.supervisorMetrics : false) ==
-            ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.supervisorMetrics))
+          rule: '(self.?spec.?kthreesConfigSpec.?serverConfig.?supervisorMetrics.hasValue()
+            ? self.spec.kthreesConfigSpec.serverConfig.supervisorMetrics : false)
+            == (oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?supervisorMetrics.hasValue()
             ? oldSelf.spec.kthreesConfigSpec.serverConfig.supervisorMetrics : false)
-            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
-            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            || self.?spec.?kthreesConfigSpec.?files.hasValue() && self.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || oldSelf.?spec.?kthreesConfigSpec.?files.hasValue()
             && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            || self.?status.?conditions.hasValue() && self.status.conditions.exists(c,
             c.type == ''SpecValid'' && c.reason == ''Invalid'')'
     served: true
     storage: false
@@ -6867,261 +6476,209 @@ spec:
           message: serverConfig.clusterCidr is immutable, because K3s requires the
             same value on all servers. Restore the previous value, or create a new
             cluster
-          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.clusterCidr)) ? self.spec.kthreesConfigSpec.serverConfig.clusterCidr
-            : ((has(self.status) && has(self.status.inheritedNetwork) && has(self.status.inheritedNetwork.clusterCidr))
-            ? self.status.inheritedNetwork.clusterCidr : [''10.42.0.0/16''])) == ((has(oldSelf.spec)
-            && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.clusterCidr)) ? oldSelf.spec.kthreesConfigSpec.serverConfig.clusterCidr
-            : ((has(self.status) && has(self.status.inheritedNetwork) && has(self.status.inheritedNetwork.clusterCidr))
-            ? self.status.inheritedNetwork.clusterCidr : [''10.42.0.0/16''])) || (has(self.spec)
-            && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+          rule: '(self.?spec.?kthreesConfigSpec.?serverConfig.?clusterCidr.hasValue()
+            ? self.spec.kthreesConfigSpec.serverConfig.clusterCidr : (self.?status.?inheritedNetwork.?clusterCidr.hasValue()
+            ? self.status.inheritedNetwork.clusterCidr : [''10.42.0.0/16''])) == (oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?clusterCidr.hasValue()
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.clusterCidr : (self.?status.?inheritedNetwork.?clusterCidr.hasValue()
+            ? self.status.inheritedNetwork.clusterCidr : [''10.42.0.0/16''])) || self.?spec.?kthreesConfigSpec.?files.hasValue()
             && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
-            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
-            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+            || oldSelf.?spec.?kthreesConfigSpec.?files.hasValue() && oldSelf.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || self.?status.?conditions.hasValue()
+            && self.status.conditions.exists(c, c.type == ''SpecValid'' && c.reason
+            == ''Invalid'')'
         - fieldPath: .spec.kthreesConfigSpec.serverConfig.clusterDNS
           message: serverConfig.clusterDNS is immutable, because K3s requires the
             same value on all servers. Restore the previous value, or create a new
             cluster
-          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.clusterDNS)) ? self.spec.kthreesConfigSpec.serverConfig.clusterDNS
-            : [''10.43.0.10'']) == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig) && has(oldSelf.spec.kthreesConfigSpec.serverConfig.clusterDNS))
+          rule: '(self.?spec.?kthreesConfigSpec.?serverConfig.?clusterDNS.hasValue()
+            ? self.spec.kthreesConfigSpec.serverConfig.clusterDNS : [''10.43.0.10''])
+            == (oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?clusterDNS.hasValue()
             ? oldSelf.spec.kthreesConfigSpec.serverConfig.clusterDNS : [''10.43.0.10''])
-            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
-            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            || self.?spec.?kthreesConfigSpec.?files.hasValue() && self.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || oldSelf.?spec.?kthreesConfigSpec.?files.hasValue()
             && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
-            c.type == ''SpecValid'' && c.reason == ''Invalid'') || (has(self.spec)
-            && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.clusterDNS)) != (has(oldSelf.spec)
-            && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.clusterDNS)) && ((has(self.spec)
-            && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.serviceCidr)) ? self.spec.kthreesConfigSpec.serverConfig.serviceCidr
-            != [''10.43.0.0/16''] : (has(self.status) && has(self.status.inheritedNetwork)
-            && has(self.status.inheritedNetwork.serviceCidr)))'
+            || self.?status.?conditions.hasValue() && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'') || self.?spec.?kthreesConfigSpec.?serverConfig.?clusterDNS.hasValue()
+            != oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?clusterDNS.hasValue()
+            && (self.?spec.?kthreesConfigSpec.?serverConfig.?serviceCidr.hasValue()
+            ? self.spec.kthreesConfigSpec.serverConfig.serviceCidr != [''10.43.0.0/16'']
+            : self.?status.?inheritedNetwork.?serviceCidr.hasValue())'
         - fieldPath: .spec.kthreesConfigSpec.serverConfig.clusterDomain
           message: serverConfig.clusterDomain is immutable, because K3s requires the
             same value on all servers. Restore the previous value, or create a new
             cluster
-          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.clusterDomain)) ? self.spec.kthreesConfigSpec.serverConfig.clusterDomain
-            : ((has(self.status) && has(self.status.inheritedNetwork) && has(self.status.inheritedNetwork.clusterDomain))
+          rule: '(self.?spec.?kthreesConfigSpec.?serverConfig.?clusterDomain.hasValue()
+            ? self.spec.kthreesConfigSpec.serverConfig.clusterDomain : (self.?status.?inheritedNetwork.?clusterDomain.hasValue()
             ? self.status.inheritedNetwork.clusterDomain : ''cluster.local'')) ==
-            ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.clusterDomain)) ? oldSelf.spec.kthreesConfigSpec.serverConfig.clusterDomain
-            : ((has(self.status) && has(self.status.inheritedNetwork) && has(self.status.inheritedNetwork.clusterDomain))
+            (oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?clusterDomain.hasValue()
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.clusterDomain : (self.?status.?inheritedNetwork.?clusterDomain.hasValue()
             ? self.status.inheritedNetwork.clusterDomain : ''cluster.local'')) ||
-            (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
-            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            self.?spec.?kthreesConfigSpec.?files.hasValue() && self.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || oldSelf.?spec.?kthreesConfigSpec.?files.hasValue()
             && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            || self.?status.?conditions.hasValue() && self.status.conditions.exists(c,
             c.type == ''SpecValid'' && c.reason == ''Invalid'')'
         - fieldPath: .spec.kthreesConfigSpec.serverConfig.disableCloudController
           message: serverConfig.disableCloudController is immutable, because K3s requires
             the same value on all servers. Restore the previous value, or create a
             new cluster
-          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.disableCloudController))
+          rule: '(self.?spec.?kthreesConfigSpec.?serverConfig.?disableCloudController.hasValue()
             ? self.spec.kthreesConfigSpec.serverConfig.disableCloudController : true)
-            == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.disableCloudController))
+            == (oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?disableCloudController.hasValue()
             ? oldSelf.spec.kthreesConfigSpec.serverConfig.disableCloudController :
-            true) || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
-            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            true) || self.?spec.?kthreesConfigSpec.?files.hasValue() && self.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || oldSelf.?spec.?kthreesConfigSpec.?files.hasValue()
             && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            || self.?status.?conditions.hasValue() && self.status.conditions.exists(c,
             c.type == ''SpecValid'' && c.reason == ''Invalid'')'
         - fieldPath: .spec.kthreesConfigSpec.serverConfig.disableHelmController
           message: serverConfig.disableHelmController is immutable, because K3s requires
             the same value on all servers. Restore the previous value, or create a
             new cluster
-          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.disableHelmController))
+          rule: '(self.?spec.?kthreesConfigSpec.?serverConfig.?disableHelmController.hasValue()
             ? self.spec.kthreesConfigSpec.serverConfig.disableHelmController : false)
-            == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.disableHelmController))
+            == (oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?disableHelmController.hasValue()
             ? oldSelf.spec.kthreesConfigSpec.serverConfig.disableHelmController :
-            false) || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
-            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            false) || self.?spec.?kthreesConfigSpec.?files.hasValue() && self.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || oldSelf.?spec.?kthreesConfigSpec.?files.hasValue()
             && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            || self.?status.?conditions.hasValue() && self.status.conditions.exists(c,
             c.type == ''SpecValid'' && c.reason == ''Invalid'')'
         - fieldPath: .spec.kthreesConfigSpec.serverConfig.disableNetworkPolicy
           message: serverConfig.disableNetworkPolicy is immutable, because K3s requires
             the same value on all servers. Restore the previous value, or create a
             new cluster
-          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.disableNetworkPolicy))
+          rule: '(self.?spec.?kthreesConfigSpec.?serverConfig.?disableNetworkPolicy.hasValue()
             ? self.spec.kthreesConfigSpec.serverConfig.disableNetworkPolicy : false)
-            == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.disableNetworkPolicy))
+            == (oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?disableNetworkPolicy.hasValue()
             ? oldSelf.spec.kthreesConfigSpec.serverConfig.disableNetworkPolicy : false)
-            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
-            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            || self.?spec.?kthreesConfigSpec.?files.hasValue() && self.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || oldSelf.?spec.?kthreesConfigSpec.?files.hasValue()
             && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            || self.?status.?conditions.hasValue() && self.status.conditions.exists(c,
             c.type == ''SpecValid'' && c.reason == ''Invalid'')'
         - fieldPath: .spec.kthreesConfigSpec.serverConfig.egressSelectorMode
           message: serverConfig.egressSelectorMode is immutable, because K3s requires
             the same value on all servers. Restore the previous value, or create a
             new cluster
-          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.egressSelectorMode)) ?
-            self.spec.kthreesConfigSpec.serverConfig.egressSelectorMode : ''agent'')
-            == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.egressSelectorMode))
+          rule: '(self.?spec.?kthreesConfigSpec.?serverConfig.?egressSelectorMode.hasValue()
+            ? self.spec.kthreesConfigSpec.serverConfig.egressSelectorMode : ''agent'')
+            == (oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?egressSelectorMode.hasValue()
             ? oldSelf.spec.kthreesConfigSpec.serverConfig.egressSelectorMode : ''agent'')
-            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
-            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            || self.?spec.?kthreesConfigSpec.?files.hasValue() && self.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || oldSelf.?spec.?kthreesConfigSpec.?files.hasValue()
             && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            || self.?status.?conditions.hasValue() && self.status.conditions.exists(c,
             c.type == ''SpecValid'' && c.reason == ''Invalid'')'
         - fieldPath: .spec.kthreesConfigSpec.serverConfig.embeddedRegistry
           message: serverConfig.embeddedRegistry is immutable, because K3s requires
             the same value on all servers. Restore the previous value, or create a
             new cluster
-          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.embeddedRegistry)) ? self.spec.kthreesConfigSpec.serverConfig.embeddedRegistry
-            : false) == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig) && has(oldSelf.spec.kthreesConfigSpec.serverConfig.embeddedRegistry))
+          rule: '(self.?spec.?kthreesConfigSpec.?serverConfig.?embeddedRegistry.hasValue()
+            ? self.spec.kthreesConfigSpec.serverConfig.embeddedRegistry : false) ==
+            (oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?embeddedRegistry.hasValue()
             ? oldSelf.spec.kthreesConfigSpec.serverConfig.embeddedRegistry : false)
-            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
-            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            || self.?spec.?kthreesConfigSpec.?files.hasValue() && self.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || oldSelf.?spec.?kthreesConfigSpec.?files.hasValue()
             && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            || self.?status.?conditions.hasValue() && self.status.conditions.exists(c,
             c.type == ''SpecValid'' && c.reason == ''Invalid'')'
         - fieldPath: .spec.kthreesConfigSpec.serverConfig.flannelBackend
           message: serverConfig.flannelBackend is immutable, because K3s requires
             the same value on all servers. Restore the previous value, or create a
             new cluster
-          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.flannelBackend)) ? self.spec.kthreesConfigSpec.serverConfig.flannelBackend
-            : ''vxlan'') == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig) && has(oldSelf.spec.kthreesConfigSpec.serverConfig.flannelBackend))
+          rule: '(self.?spec.?kthreesConfigSpec.?serverConfig.?flannelBackend.hasValue()
+            ? self.spec.kthreesConfigSpec.serverConfig.flannelBackend : ''vxlan'')
+            == (oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?flannelBackend.hasValue()
             ? oldSelf.spec.kthreesConfigSpec.serverConfig.flannelBackend : ''vxlan'')
-            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
-            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            || self.?spec.?kthreesConfigSpec.?files.hasValue() && self.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || oldSelf.?spec.?kthreesConfigSpec.?files.hasValue()
             && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            || self.?status.?conditions.hasValue() && self.status.conditions.exists(c,
             c.type == ''SpecValid'' && c.reason == ''Invalid'')'
         - fieldPath: .spec.kthreesConfigSpec.serverConfig.flannelExternalIP
           message: serverConfig.flannelExternalIP is immutable, because K3s requires
             the same value on all servers. Restore the previous value, or create a
             new cluster
-          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.flannelExternalIP)) ?
-            self.spec.kthreesConfigSpec.serverConfig.flannelExternalIP : false) ==
-            ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.flannelExternalIP))
+          rule: '(self.?spec.?kthreesConfigSpec.?serverConfig.?flannelExternalIP.hasValue()
+            ? self.spec.kthreesConfigSpec.serverConfig.flannelExternalIP : false)
+            == (oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?flannelExternalIP.hasValue()
             ? oldSelf.spec.kthreesConfigSpec.serverConfig.flannelExternalIP : false)
-            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
-            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            || self.?spec.?kthreesConfigSpec.?files.hasValue() && self.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || oldSelf.?spec.?kthreesConfigSpec.?files.hasValue()
             && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            || self.?status.?conditions.hasValue() && self.status.conditions.exists(c,
             c.type == ''SpecValid'' && c.reason == ''Invalid'')'
         - fieldPath: .spec.kthreesConfigSpec.serverConfig.flannelIPv6Masq
           message: serverConfig.flannelIPv6Masq is immutable, because K3s requires
             the same value on all servers. Restore the previous value, or create a
             new cluster
-          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.flannelIPv6Masq)) ? self.spec.kthreesConfigSpec.serverConfig.flannelIPv6Masq
-            : false) == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig) && has(oldSelf.spec.kthreesConfigSpec.serverConfig.flannelIPv6Masq))
+          rule: '(self.?spec.?kthreesConfigSpec.?serverConfig.?flannelIPv6Masq.hasValue()
+            ? self.spec.kthreesConfigSpec.serverConfig.flannelIPv6Masq : false) ==
+            (oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?flannelIPv6Masq.hasValue()
             ? oldSelf.spec.kthreesConfigSpec.serverConfig.flannelIPv6Masq : false)
-            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
-            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            || self.?spec.?kthreesConfigSpec.?files.hasValue() && self.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || oldSelf.?spec.?kthreesConfigSpec.?files.hasValue()
             && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            || self.?status.?conditions.hasValue() && self.status.conditions.exists(c,
             c.type == ''SpecValid'' && c.reason == ''Invalid'')'
         - fieldPath: .spec.kthreesConfigSpec.serverConfig.secretsEncryption
           message: serverConfig.secretsEncryption is immutable, because K3s requires
             the same value on all servers. Restore the previous value, or create a
             new cluster
-          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.secretsEncryption)) ?
-            self.spec.kthreesConfigSpec.serverConfig.secretsEncryption : ((has(self.spec)
-            && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.profile))
-            || ((has(self.status) && has(self.status.secretsEncryption)) && self.status.secretsEncryption)))
-            == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.secretsEncryption))
-            ? oldSelf.spec.kthreesConfigSpec.serverConfig.secretsEncryption : ((has(oldSelf.spec)
-            && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.profile))
-            || ((has(self.status) && has(self.status.secretsEncryption)) && self.status.secretsEncryption)))
-            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
-            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+          rule: '(self.?spec.?kthreesConfigSpec.?serverConfig.?secretsEncryption.hasValue()
+            ? self.spec.kthreesConfigSpec.serverConfig.secretsEncryption : (self.?spec.?kthreesConfigSpec.?profile.hasValue()
+            || (self.?status.?secretsEncryption.hasValue() && self.status.secretsEncryption)))
+            == (oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?secretsEncryption.hasValue()
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.secretsEncryption : (oldSelf.?spec.?kthreesConfigSpec.?profile.hasValue()
+            || (self.?status.?secretsEncryption.hasValue() && self.status.secretsEncryption)))
+            || self.?spec.?kthreesConfigSpec.?files.hasValue() && self.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || oldSelf.?spec.?kthreesConfigSpec.?files.hasValue()
             && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
-            c.type == ''SpecValid'' && c.reason == ''Invalid'') || !(has(self.status)
-            && has(self.status.secretsEncryption)) && !((has(self.spec) && has(self.spec.kthreesConfigSpec)
-            && has(self.spec.kthreesConfigSpec.serverConfig) && has(self.spec.kthreesConfigSpec.serverConfig.secretsEncryption))
-            && (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.secretsEncryption)))
-            || (has(self.spec) && has(self.spec.restore))'
+            || self.?status.?conditions.hasValue() && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'') || !self.?status.?secretsEncryption.hasValue()
+            && !(self.?spec.?kthreesConfigSpec.?serverConfig.?secretsEncryption.hasValue()
+            && oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?secretsEncryption.hasValue())
+            || self.?spec.?restore.hasValue()'
         - fieldPath: .spec.kthreesConfigSpec.serverConfig.secretsEncryptionProvider
           message: serverConfig.secretsEncryptionProvider is immutable, because K3s
             requires the same value on all servers. Restore the previous value, or
             create a new cluster
-          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.secretsEncryptionProvider))
+          rule: '(self.?spec.?kthreesConfigSpec.?serverConfig.?secretsEncryptionProvider.hasValue()
             ? self.spec.kthreesConfigSpec.serverConfig.secretsEncryptionProvider :
-            ''aescbc'') == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig) && has(oldSelf.spec.kthreesConfigSpec.serverConfig.secretsEncryptionProvider))
+            ''aescbc'') == (oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?secretsEncryptionProvider.hasValue()
             ? oldSelf.spec.kthreesConfigSpec.serverConfig.secretsEncryptionProvider
-            : ''aescbc'') || (has(self.spec) && has(self.spec.kthreesConfigSpec) &&
-            has(self.spec.kthreesConfigSpec.files)) && self.spec.kthreesConfigSpec.files.exists(f,
-            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || (has(oldSelf.spec)
-            && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            : ''aescbc'') || self.?spec.?kthreesConfigSpec.?files.hasValue() && self.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || oldSelf.?spec.?kthreesConfigSpec.?files.hasValue()
             && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            || self.?status.?conditions.hasValue() && self.status.conditions.exists(c,
             c.type == ''SpecValid'' && c.reason == ''Invalid'')'
         - fieldPath: .spec.kthreesConfigSpec.serverConfig.serviceCidr
           message: serverConfig.serviceCidr is immutable, because K3s requires the
             same value on all servers. Restore the previous value, or create a new
             cluster
-          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.serviceCidr)) ? self.spec.kthreesConfigSpec.serverConfig.serviceCidr
-            : ((has(self.status) && has(self.status.inheritedNetwork) && has(self.status.inheritedNetwork.serviceCidr))
-            ? self.status.inheritedNetwork.serviceCidr : [''10.43.0.0/16''])) == ((has(oldSelf.spec)
-            && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.serviceCidr)) ? oldSelf.spec.kthreesConfigSpec.serverConfig.serviceCidr
-            : ((has(self.status) && has(self.status.inheritedNetwork) && has(self.status.inheritedNetwork.serviceCidr))
-            ? self.status.inheritedNetwork.serviceCidr : [''10.43.0.0/16''])) || (has(self.spec)
-            && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+          rule: '(self.?spec.?kthreesConfigSpec.?serverConfig.?serviceCidr.hasValue()
+            ? self.spec.kthreesConfigSpec.serverConfig.serviceCidr : (self.?status.?inheritedNetwork.?serviceCidr.hasValue()
+            ? self.status.inheritedNetwork.serviceCidr : [''10.43.0.0/16''])) == (oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?serviceCidr.hasValue()
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.serviceCidr : (self.?status.?inheritedNetwork.?serviceCidr.hasValue()
+            ? self.status.inheritedNetwork.serviceCidr : [''10.43.0.0/16''])) || self.?spec.?kthreesConfigSpec.?files.hasValue()
             && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
-            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
-            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+            || oldSelf.?spec.?kthreesConfigSpec.?files.hasValue() && oldSelf.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || self.?status.?conditions.hasValue()
+            && self.status.conditions.exists(c, c.type == ''SpecValid'' && c.reason
+            == ''Invalid'')'
         - fieldPath: .spec.kthreesConfigSpec.serverConfig.supervisorMetrics
           message: serverConfig.supervisorMetrics is immutable, because K3s requires
             the same value on all servers. Restore the previous value, or create a
             new cluster
-          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
-            && has(self.spec.kthreesConfigSpec.serverConfig.supervisorMetrics)) ?
-            self.spec.kthreesConfigSpec.serverConfig.supervisorMetrics : false) ==
-            ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
-            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.supervisorMetrics))
+          rule: '(self.?spec.?kthreesConfigSpec.?serverConfig.?supervisorMetrics.hasValue()
+            ? self.spec.kthreesConfigSpec.serverConfig.supervisorMetrics : false)
+            == (oldSelf.?spec.?kthreesConfigSpec.?serverConfig.?supervisorMetrics.hasValue()
             ? oldSelf.spec.kthreesConfigSpec.serverConfig.supervisorMetrics : false)
-            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
-            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            || self.?spec.?kthreesConfigSpec.?files.hasValue() && self.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || oldSelf.?spec.?kthreesConfigSpec.?files.hasValue()
             && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
-            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            || self.?status.?conditions.hasValue() && self.status.conditions.exists(c,
             c.type == ''SpecValid'' && c.reason == ''Invalid'')'
     served: true
     storage: true

@@ -33,110 +33,60 @@ spec:
           of a ClusterClass.
         properties:
           apiVersion:
-            description: |-
-              APIVersion defines the versioned schema of this representation of an object.
-              Servers should convert recognized schemas to the latest internal value, and
-              may reject unrecognized values.
-              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
             type: string
           kind:
-            description: |-
-              Kind is a string value representing the REST resource this object represents.
-              Servers may infer this from the endpoint the client submits requests to.
-              Cannot be updated.
-              In CamelCase.
-              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
             type: string
           metadata:
             type: object
           spec:
-            description: spec is the desired state of the KThreesControlPlaneTemplate.
             properties:
               template:
-                description: template describes the KThreesControlPlanes that are
-                  created from this template.
                 properties:
                   metadata:
-                    description: metadata is unused. The API server prunes any fields
-                      that are set in it.
                     type: object
                   spec:
-                    description: spec is the desired state of each KThreesControlPlane.
                     properties:
                       kthreesConfigSpec:
-                        description: kthreesConfigSpec is the configuration of the
-                          servers.
                         properties:
                           agentConfig:
-                            description: agentConfig configures the K3s agent, which
-                              runs on servers and workers.
                             properties:
                               airGapped:
-                                description: airGapped disables downloads. The install
-                                  script and the K3s binary must already be on the
-                                  machine.
                                 type: boolean
                               airGappedInstallScriptPath:
-                                description: airGappedInstallScriptPath is the path
-                                  of the install script, if airGapped is true. Defaults
-                                  to /opt/install.sh.
                                 type: string
                               kubeProxyArgs:
-                                description: kubeProxyArgs lists additional kube-proxy
-                                  flags, each as name=value (kube-proxy-arg).
                                 items:
                                   type: string
                                 type: array
                               kubeletArgs:
-                                description: kubeletArgs lists additional kubelet
-                                  flags, each as name=value (kubelet-arg).
                                 items:
                                   type: string
                                 type: array
                               nodeLabels:
-                                description: nodeLabels lists the labels that the
-                                  Node registers with (node-label).
                                 items:
                                   type: string
                                 type: array
                               nodeName:
-                                description: nodeName is the name of the Node (node-name).
                                 type: string
                               nodeTaints:
-                                description: nodeTaints lists the taints that the
-                                  Node registers with (node-taint).
                                 items:
                                   type: string
                                 type: array
                               privateRegistry:
-                                description: privateRegistry is the path of the registries
-                                  file on the machine (private-registry).
                                 type: string
                             type: object
                           files:
-                            description: files are written to the machine before K3s
-                              is installed.
                             items:
-                              description: File is a file that is written to the machine.
                               properties:
                                 content:
-                                  description: content is the inline content of the
-                                    file.
                                   type: string
                                 contentFrom:
-                                  description: contentFrom references a Secret that
-                                    holds the content.
                                   properties:
                                     secret:
-                                      description: secret selects the Secret key that
-                                        holds the content.
                                       properties:
                                         key:
-                                          description: key is the key to read from
-                                            the Secret's data.
                                           type: string
                                         name:
-                                          description: name is the name of the Secret.
                                           type: string
                                       required:
                                       - key
@@ -146,241 +96,134 @@ spec:
                                   - secret
                                   type: object
                                 encoding:
-                                  description: encoding specifies how the file content
-                                    is encoded.
                                   enum:
                                   - base64
                                   - gzip
                                   - gzip+base64
                                   type: string
                                 owner:
-                                  description: owner is the owner of the file, as
-                                    user:group.
                                   type: string
                                 path:
-                                  description: path is the path of the file on the
-                                    machine.
                                   type: string
                                 permissions:
-                                  description: permissions is the file mode in octal
-                                    notation.
                                   type: string
                               required:
                               - path
                               type: object
                             type: array
                           postK3sCommands:
-                            description: postK3sCommands run after K3s has started.
-                              A failing command does not stop the bootstrap.
                             items:
                               type: string
                             type: array
                           preK3sCommands:
-                            description: preK3sCommands run before K3s is installed.
-                              A failing command does not stop the bootstrap.
                             items:
                               type: string
                             type: array
                           serverConfig:
-                            description: serverConfig configures the K3s server.
                             properties:
                               advertiseAddress:
-                                description: advertiseAddress is the address kube-apiserver
-                                  advertises (advertise-address).
                                 type: string
                               advertisePort:
-                                description: advertisePort is the port kube-apiserver
-                                  advertises (advertise-port).
                                 type: string
                               bindAddress:
-                                description: bindAddress is the address K3s listens
-                                  on (bind-address).
                                 type: string
                               cloudProviderName:
-                                description: |-
-                                  cloudProviderName sets the kubelet's cloud-provider flag on servers and workers. Defaults to "external". An empty string
-                                  omits the flag.
                                 type: string
                               clusterCidr:
-                                description: clusterCidr is a comma-separated list
-                                  of pod CIDRs (cluster-cidr).
                                 type: string
                               clusterDNS:
-                                description: clusterDNS is a comma-separated list
-                                  of IP addresses for the cluster DNS Service (cluster-dns).
                                 type: string
                               clusterDomain:
-                                description: clusterDomain is the DNS domain of the
-                                  cluster (cluster-domain).
                                 type: string
                               disableCloudController:
-                                description: disableCloudController disables the built-in
-                                  cloud controller of K3s (disable-cloud-controller).
-                                  Defaults to true.
                                 type: boolean
                               disableComponents:
-                                description: disableComponents lists the packaged
-                                  components that K3s should not deploy, for example
-                                  traefik (disable).
                                 items:
                                   type: string
                                 type: array
                               disableExternalCloudProvider:
-                                description: |-
-                                  disableExternalCloudProvider makes K3s use its built-in cloud controller instead of an external one. The field takes effect
-                                  only in v1beta1 objects.
                                 type: boolean
                               etcdProxyImage:
-                                description: etcdProxyImage has no effect, because
-                                  the etcd proxy is no longer deployed.
                                 type: string
                               httpsListenPort:
-                                description: httpsListenPort is the port of the kube-apiserver
-                                  (https-listen-port).
                                 type: string
                               kubeAPIServerArg:
-                                description: kubeAPIServerArg lists additional kube-apiserver
-                                  flags, each as name=value (kube-apiserver-arg).
                                 items:
                                   type: string
                                 type: array
                               kubeControllerManagerArgs:
-                                description: kubeControllerManagerArgs lists additional
-                                  kube-controller-manager flags, each as name=value
-                                  (kube-controller-manager-arg).
                                 items:
                                   type: string
                                 type: array
                               kubeSchedulerArgs:
-                                description: kubeSchedulerArgs lists additional kube-scheduler
-                                  flags, each as name=value (kube-scheduler-arg).
                                 items:
                                   type: string
                                 type: array
                               serviceCidr:
-                                description: serviceCidr is a comma-separated list
-                                  of Service CIDRs (service-cidr).
                                 type: string
                               systemDefaultRegistry:
-                                description: systemDefaultRegistry is the container
-                                  registry from which K3s pulls its system images
-                                  (system-default-registry).
                                 type: string
                               tlsSan:
-                                description: tlsSan lists additional host names and
-                                  IP addresses for the server certificate (tls-san).
                                 items:
                                   type: string
                                 type: array
                             type: object
                           version:
-                            description: version has no effect. The K3s version comes
-                              from the Machine.
                             type: string
                         type: object
                       machineTemplate:
-                        description: machineTemplate describes the control plane Machines.
                         properties:
                           infrastructureRef:
-                            description: infrastructureRef references the infrastructure
-                              machine template.
                             properties:
                               apiVersion:
-                                description: API version of the referent.
                                 type: string
                               fieldPath:
-                                description: |-
-                                  If referring to a piece of an object instead of an entire object, this string
-                                  should contain a valid JSON/Go field access statement, such as desiredState.manifest.containers[2].
-                                  For example, if the object reference is to a container within a pod, this would take on a value like:
-                                  "spec.containers{name}" (where "name" refers to the name of the container that triggered
-                                  the event) or if no container name is specified "spec.containers[2]" (container with
-                                  index 2 in this pod). This syntax is chosen only to have some well-defined way of
-                                  referencing a part of an object.
                                 type: string
                               kind:
-                                description: |-
-                                  Kind of the referent.
-                                  More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
                                 type: string
                               name:
-                                description: |-
-                                  Name of the referent.
-                                  More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
                                 type: string
                               namespace:
-                                description: |-
-                                  Namespace of the referent.
-                                  More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces/
                                 type: string
                               resourceVersion:
-                                description: |-
-                                  Specific resourceVersion to which this reference is made, if any.
-                                  More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#concurrency-control-and-consistency
                                 type: string
                               uid:
-                                description: |-
-                                  UID of the referent.
-                                  More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#uids
                                 type: string
                             type: object
                             x-kubernetes-map-type: atomic
                           metadata:
-                            description: metadata is propagated to the Machines.
                             properties:
                               annotations:
                                 additionalProperties:
                                   type: string
-                                description: annotations are added to the Machines.
                                 type: object
                               labels:
                                 additionalProperties:
                                   type: string
-                                description: labels are added to the Machines.
                                 type: object
                             type: object
                           nodeDeletionTimeout:
-                            description: nodeDeletionTimeout is the maximum time to
-                              retry deleting a Node, for example 10s.
                             type: string
                           nodeDrainTimeout:
-                            description: nodeDrainTimeout is the maximum time to drain
-                              a Node, for example 5m0s.
                             type: string
                           nodeVolumeDetachTimeout:
-                            description: nodeVolumeDetachTimeout is the maximum time
-                              to wait for a Node's volumes to detach, for example
-                              5m0s.
                             type: string
                         required:
                         - infrastructureRef
                         type: object
                       remediationStrategy:
-                        description: remediationStrategy controls how unhealthy Machines
-                          are replaced.
                         properties:
                           maxRetry:
-                            description: maxRetry is the maximum number of retries
-                              when a replacement Machine also fails. Defaults to no
-                              limit.
                             format: int32
                             maximum: 2147483647
                             minimum: -2147483648
                             type: integer
                           minHealthyPeriod:
-                            description: |-
-                              minHealthyPeriod is how long a replacement Machine must stay healthy before the remediation retry count is reset. Defaults to
-                              1h.
                             type: string
                           retryPeriod:
-                            description: retryPeriod is the minimum time between two
-                              remediation retries, for example 2m0s.
                             type: string
                         type: object
                       rolloutAfter:
-                        description: rolloutAfter schedules a rollout. Once this time
-                          has passed, all Machines that were created before it are
-                          replaced.
                         format: date-time
                         type: string
                     type: object

@@ -1784,199 +1784,158 @@ spec:
         - fieldPath: .spec.controlPlaneEndpoint
           message: controlPlaneEndpoint is immutable, because workers are configured
             with the endpoint. Restore the previous value, or create a new cluster
-          rule: '!(has(self.status) && has(self.status.initialization) && has(self.status.initialization.controlPlaneInitialized))
+          rule: '!self.?status.?initialization.?controlPlaneInitialized.hasValue()
             || !has(self.spec.controlPlaneEndpoint) || !has(oldSelf.spec.controlPlaneEndpoint)
             || self.spec.controlPlaneEndpoint == oldSelf.spec.controlPlaneEndpoint
-            || ((has(self.spec) && has(self.spec.controlPlaneEndpoint) && has(self.spec.controlPlaneEndpoint.port))
-            ? self.spec.controlPlaneEndpoint.port : 0) == ((has(oldSelf.spec) && has(oldSelf.spec.controlPlaneEndpoint)
-            && has(oldSelf.spec.controlPlaneEndpoint.port)) ? oldSelf.spec.controlPlaneEndpoint.port
+            || (self.?spec.?controlPlaneEndpoint.?port.hasValue() ? self.spec.controlPlaneEndpoint.port
+            : 0) == (oldSelf.?spec.?controlPlaneEndpoint.?port.hasValue() ? oldSelf.spec.controlPlaneEndpoint.port
             : 0) && !(has(self.spec.controlPlaneEndpoint.host) && has(oldSelf.spec.controlPlaneEndpoint.host))'
         - fieldPath: .spec.service.type
           message: service.type is immutable, because workers are configured with
             the endpoint. Restore the previous value, or create a new cluster
-          rule: '!(has(self.status) && has(self.status.initialization) && has(self.status.initialization.controlPlaneInitialized))
-            || ((has(self.spec) && has(self.spec.service) && has(self.spec.service.type))
-            ? self.spec.service.type : ''LoadBalancer'') == ((has(oldSelf.spec) &&
-            has(oldSelf.spec.service) && has(oldSelf.spec.service.type)) ? oldSelf.spec.service.type
+          rule: '!self.?status.?initialization.?controlPlaneInitialized.hasValue()
+            || (self.?spec.?service.?type.hasValue() ? self.spec.service.type : ''LoadBalancer'')
+            == (oldSelf.?spec.?service.?type.hasValue() ? oldSelf.spec.service.type
             : ''LoadBalancer'')'
         - fieldPath: .spec.service.nodePort
           message: service.nodePort is immutable, because workers are configured with
             the endpoint. Restore the previous value, or create a new cluster
-          rule: '!(has(self.status) && has(self.status.initialization) && has(self.status.initialization.controlPlaneInitialized))
-            || ((has(self.spec) && has(self.spec.service) && has(self.spec.service.nodePort))
-            ? self.spec.service.nodePort : 0) == ((has(oldSelf.spec) && has(oldSelf.spec.service)
-            && has(oldSelf.spec.service.nodePort)) ? oldSelf.spec.service.nodePort
+          rule: '!self.?status.?initialization.?controlPlaneInitialized.hasValue()
+            || (self.?spec.?service.?nodePort.hasValue() ? self.spec.service.nodePort
+            : 0) == (oldSelf.?spec.?service.?nodePort.hasValue() ? oldSelf.spec.service.nodePort
             : 0)'
         - fieldPath: .spec.storage.storageClassName
           message: storage.storageClassName is immutable, because it applies only
             when the claim is created. Restore the previous value
-          rule: '!(has(self.status) && has(self.status.version)) || ((has(self.spec)
-            && has(self.spec.storage) && has(self.spec.storage.storageClassName))
-            ? self.spec.storage.storageClassName : '''') == ((has(oldSelf.spec) &&
-            has(oldSelf.spec.storage) && has(oldSelf.spec.storage.storageClassName))
+          rule: '!self.?status.?version.hasValue() || (self.?spec.?storage.?storageClassName.hasValue()
+            ? self.spec.storage.storageClassName : '''') == (oldSelf.?spec.?storage.?storageClassName.hasValue()
             ? oldSelf.spec.storage.storageClassName : '''')'
         - fieldPath: .spec.storage.size
           message: storage.size cannot be lowered, because a claim cannot shrink.
             Restore the previous size, or use a larger one
-          rule: '!(has(self.status) && has(self.status.version)) || !isQuantity(((has(self.spec)
-            && has(self.spec.storage) && has(self.spec.storage.size)) ? self.spec.storage.size
-            : ''5Gi'')) || !quantity(((has(self.spec) && has(self.spec.storage) &&
-            has(self.spec.storage.size)) ? self.spec.storage.size : ''5Gi'')).isLessThan(quantity(((has(oldSelf.spec)
-            && has(oldSelf.spec.storage) && has(oldSelf.spec.storage.size)) ? oldSelf.spec.storage.size
-            : ''5Gi'')))'
+          rule: '!self.?status.?version.hasValue() || !isQuantity((self.?spec.?storage.?size.hasValue()
+            ? self.spec.storage.size : ''5Gi'')) || !quantity((self.?spec.?storage.?size.hasValue()
+            ? self.spec.storage.size : ''5Gi'')).isLessThan(quantity((oldSelf.?spec.?storage.?size.hasValue()
+            ? oldSelf.spec.storage.size : ''5Gi'')))'
         - fieldPath: .spec.serverConfig.clusterCidr
           message: serverConfig.clusterCidr is immutable, because K3s requires the
             same value on all servers. Restore the previous value, or create a new
             cluster
-          rule: '((has(self.spec) && has(self.spec.serverConfig) && has(self.spec.serverConfig.clusterCidr))
-            ? self.spec.serverConfig.clusterCidr : ((has(self.status) && has(self.status.inheritedNetwork)
-            && has(self.status.inheritedNetwork.clusterCidr)) ? self.status.inheritedNetwork.clusterCidr
-            : [''10.42.0.0/16''])) == ((has(oldSelf.spec) && has(oldSelf.spec.serverConfig)
-            && has(oldSelf.spec.serverConfig.clusterCidr)) ? oldSelf.spec.serverConfig.clusterCidr
-            : ((has(self.status) && has(self.status.inheritedNetwork) && has(self.status.inheritedNetwork.clusterCidr))
-            ? self.status.inheritedNetwork.clusterCidr : [''10.42.0.0/16''])) || !(has(self.status)
-            && has(self.status.version))'
+          rule: '(self.?spec.?serverConfig.?clusterCidr.hasValue() ? self.spec.serverConfig.clusterCidr
+            : (self.?status.?inheritedNetwork.?clusterCidr.hasValue() ? self.status.inheritedNetwork.clusterCidr
+            : [''10.42.0.0/16''])) == (oldSelf.?spec.?serverConfig.?clusterCidr.hasValue()
+            ? oldSelf.spec.serverConfig.clusterCidr : (self.?status.?inheritedNetwork.?clusterCidr.hasValue()
+            ? self.status.inheritedNetwork.clusterCidr : [''10.42.0.0/16''])) || !self.?status.?version.hasValue()'
         - fieldPath: .spec.serverConfig.clusterDNS
           message: serverConfig.clusterDNS is immutable, because K3s requires the
             same value on all servers. Restore the previous value, or create a new
             cluster
-          rule: '((has(self.spec) && has(self.spec.serverConfig) && has(self.spec.serverConfig.clusterDNS))
-            ? self.spec.serverConfig.clusterDNS : [''10.43.0.10'']) == ((has(oldSelf.spec)
-            && has(oldSelf.spec.serverConfig) && has(oldSelf.spec.serverConfig.clusterDNS))
-            ? oldSelf.spec.serverConfig.clusterDNS : [''10.43.0.10'']) || !(has(self.status)
-            && has(self.status.version)) || (has(self.spec) && has(self.spec.serverConfig)
-            && has(self.spec.serverConfig.clusterDNS)) != (has(oldSelf.spec) && has(oldSelf.spec.serverConfig)
-            && has(oldSelf.spec.serverConfig.clusterDNS)) && ((has(self.spec) && has(self.spec.serverConfig)
-            && has(self.spec.serverConfig.serviceCidr)) ? self.spec.serverConfig.serviceCidr
-            != [''10.43.0.0/16''] : (has(self.status) && has(self.status.inheritedNetwork)
-            && has(self.status.inheritedNetwork.serviceCidr)))'
+          rule: '(self.?spec.?serverConfig.?clusterDNS.hasValue() ? self.spec.serverConfig.clusterDNS
+            : [''10.43.0.10'']) == (oldSelf.?spec.?serverConfig.?clusterDNS.hasValue()
+            ? oldSelf.spec.serverConfig.clusterDNS : [''10.43.0.10'']) || !self.?status.?version.hasValue()
+            || self.?spec.?serverConfig.?clusterDNS.hasValue() != oldSelf.?spec.?serverConfig.?clusterDNS.hasValue()
+            && (self.?spec.?serverConfig.?serviceCidr.hasValue() ? self.spec.serverConfig.serviceCidr
+            != [''10.43.0.0/16''] : self.?status.?inheritedNetwork.?serviceCidr.hasValue())'
         - fieldPath: .spec.serverConfig.clusterDomain
           message: serverConfig.clusterDomain is immutable, because K3s requires the
             same value on all servers. Restore the previous value, or create a new
             cluster
-          rule: '((has(self.spec) && has(self.spec.serverConfig) && has(self.spec.serverConfig.clusterDomain))
-            ? self.spec.serverConfig.clusterDomain : ((has(self.status) && has(self.status.inheritedNetwork)
-            && has(self.status.inheritedNetwork.clusterDomain)) ? self.status.inheritedNetwork.clusterDomain
-            : ''cluster.local'')) == ((has(oldSelf.spec) && has(oldSelf.spec.serverConfig)
-            && has(oldSelf.spec.serverConfig.clusterDomain)) ? oldSelf.spec.serverConfig.clusterDomain
-            : ((has(self.status) && has(self.status.inheritedNetwork) && has(self.status.inheritedNetwork.clusterDomain))
+          rule: '(self.?spec.?serverConfig.?clusterDomain.hasValue() ? self.spec.serverConfig.clusterDomain
+            : (self.?status.?inheritedNetwork.?clusterDomain.hasValue() ? self.status.inheritedNetwork.clusterDomain
+            : ''cluster.local'')) == (oldSelf.?spec.?serverConfig.?clusterDomain.hasValue()
+            ? oldSelf.spec.serverConfig.clusterDomain : (self.?status.?inheritedNetwork.?clusterDomain.hasValue()
             ? self.status.inheritedNetwork.clusterDomain : ''cluster.local'')) ||
-            !(has(self.status) && has(self.status.version))'
+            !self.?status.?version.hasValue()'
         - fieldPath: .spec.serverConfig.disableCloudController
           message: serverConfig.disableCloudController is immutable, because K3s requires
             the same value on all servers. Restore the previous value, or create a
             new cluster
-          rule: '((has(self.spec) && has(self.spec.serverConfig) && has(self.spec.serverConfig.disableCloudController))
-            ? self.spec.serverConfig.disableCloudController : true) == ((has(oldSelf.spec)
-            && has(oldSelf.spec.serverConfig) && has(oldSelf.spec.serverConfig.disableCloudController))
-            ? oldSelf.spec.serverConfig.disableCloudController : true) || !(has(self.status)
-            && has(self.status.version))'
+          rule: '(self.?spec.?serverConfig.?disableCloudController.hasValue() ? self.spec.serverConfig.disableCloudController
+            : true) == (oldSelf.?spec.?serverConfig.?disableCloudController.hasValue()
+            ? oldSelf.spec.serverConfig.disableCloudController : true) || !self.?status.?version.hasValue()'
         - fieldPath: .spec.serverConfig.disableHelmController
           message: serverConfig.disableHelmController is immutable, because K3s requires
             the same value on all servers. Restore the previous value, or create a
             new cluster
-          rule: '((has(self.spec) && has(self.spec.serverConfig) && has(self.spec.serverConfig.disableHelmController))
-            ? self.spec.serverConfig.disableHelmController : false) == ((has(oldSelf.spec)
-            && has(oldSelf.spec.serverConfig) && has(oldSelf.spec.serverConfig.disableHelmController))
-            ? oldSelf.spec.serverConfig.disableHelmController : false) || !(has(self.status)
-            && has(self.status.version))'
+          rule: '(self.?spec.?serverConfig.?disableHelmController.hasValue() ? self.spec.serverConfig.disableHelmController
+            : false) == (oldSelf.?spec.?serverConfig.?disableHelmController.hasValue()
+            ? oldSelf.spec.serverConfig.disableHelmController : false) || !self.?status.?version.hasValue()'
         - fieldPath: .spec.serverConfig.disableNetworkPolicy
           message: serverConfig.disableNetworkPolicy is immutable, because K3s requires
             the same value on all servers. Restore the previous value, or create a
             new cluster
-          rule: '((has(self.spec) && has(self.spec.serverConfig) && has(self.spec.serverConfig.disableNetworkPolicy))
-            ? self.spec.serverConfig.disableNetworkPolicy : false) == ((has(oldSelf.spec)
-            && has(oldSelf.spec.serverConfig) && has(oldSelf.spec.serverConfig.disableNetworkPolicy))
-            ? oldSelf.spec.serverConfig.disableNetworkPolicy : false) || !(has(self.status)
-            && has(self.status.version))'
+          rule: '(self.?spec.?serverConfig.?disableNetworkPolicy.hasValue() ? self.spec.serverConfig.disableNetworkPolicy
+            : false) == (oldSelf.?spec.?serverConfig.?disableNetworkPolicy.hasValue()
+            ? oldSelf.spec.serverConfig.disableNetworkPolicy : false) || !self.?status.?version.hasValue()'
         - fieldPath: .spec.serverConfig.egressSelectorMode
           message: serverConfig.egressSelectorMode is immutable, because K3s requires
             the same value on all servers. Restore the previous value, or create a
             new cluster
-          rule: '((has(self.spec) && has(self.spec.serverConfig) && has(self.spec.serverConfig.egressSelectorMode))
-            ? self.spec.serverConfig.egressSelectorMode : ''cluster'') == ((has(oldSelf.spec)
-            && has(oldSelf.spec.serverConfig) && has(oldSelf.spec.serverConfig.egressSelectorMode))
-            ? oldSelf.spec.serverConfig.egressSelectorMode : ''cluster'') || !(has(self.status)
-            && has(self.status.version))'
+          rule: '(self.?spec.?serverConfig.?egressSelectorMode.hasValue() ? self.spec.serverConfig.egressSelectorMode
+            : ''cluster'') == (oldSelf.?spec.?serverConfig.?egressSelectorMode.hasValue()
+            ? oldSelf.spec.serverConfig.egressSelectorMode : ''cluster'') || !self.?status.?version.hasValue()'
         - fieldPath: .spec.serverConfig.embeddedRegistry
           message: serverConfig.embeddedRegistry is immutable, because K3s requires
             the same value on all servers. Restore the previous value, or create a
             new cluster
-          rule: '((has(self.spec) && has(self.spec.serverConfig) && has(self.spec.serverConfig.embeddedRegistry))
-            ? self.spec.serverConfig.embeddedRegistry : false) == ((has(oldSelf.spec)
-            && has(oldSelf.spec.serverConfig) && has(oldSelf.spec.serverConfig.embeddedRegistry))
-            ? oldSelf.spec.serverConfig.embeddedRegistry : false) || !(has(self.status)
-            && has(self.status.version))'
+          rule: '(self.?spec.?serverConfig.?embeddedRegistry.hasValue() ? self.spec.serverConfig.embeddedRegistry
+            : false) == (oldSelf.?spec.?serverConfig.?embeddedRegistry.hasValue()
+            ? oldSelf.spec.serverConfig.embeddedRegistry : false) || !self.?status.?version.hasValue()'
         - fieldPath: .spec.serverConfig.flannelBackend
           message: serverConfig.flannelBackend is immutable, because K3s requires
             the same value on all servers. Restore the previous value, or create a
             new cluster
-          rule: '((has(self.spec) && has(self.spec.serverConfig) && has(self.spec.serverConfig.flannelBackend))
-            ? self.spec.serverConfig.flannelBackend : ''vxlan'') == ((has(oldSelf.spec)
-            && has(oldSelf.spec.serverConfig) && has(oldSelf.spec.serverConfig.flannelBackend))
-            ? oldSelf.spec.serverConfig.flannelBackend : ''vxlan'') || !(has(self.status)
-            && has(self.status.version))'
+          rule: '(self.?spec.?serverConfig.?flannelBackend.hasValue() ? self.spec.serverConfig.flannelBackend
+            : ''vxlan'') == (oldSelf.?spec.?serverConfig.?flannelBackend.hasValue()
+            ? oldSelf.spec.serverConfig.flannelBackend : ''vxlan'') || !self.?status.?version.hasValue()'
         - fieldPath: .spec.serverConfig.flannelExternalIP
           message: serverConfig.flannelExternalIP is immutable, because K3s requires
             the same value on all servers. Restore the previous value, or create a
             new cluster
-          rule: '((has(self.spec) && has(self.spec.serverConfig) && has(self.spec.serverConfig.flannelExternalIP))
-            ? self.spec.serverConfig.flannelExternalIP : false) == ((has(oldSelf.spec)
-            && has(oldSelf.spec.serverConfig) && has(oldSelf.spec.serverConfig.flannelExternalIP))
-            ? oldSelf.spec.serverConfig.flannelExternalIP : false) || !(has(self.status)
-            && has(self.status.version))'
+          rule: '(self.?spec.?serverConfig.?flannelExternalIP.hasValue() ? self.spec.serverConfig.flannelExternalIP
+            : false) == (oldSelf.?spec.?serverConfig.?flannelExternalIP.hasValue()
+            ? oldSelf.spec.serverConfig.flannelExternalIP : false) || !self.?status.?version.hasValue()'
         - fieldPath: .spec.serverConfig.flannelIPv6Masq
           message: serverConfig.flannelIPv6Masq is immutable, because K3s requires
             the same value on all servers. Restore the previous value, or create a
             new cluster
-          rule: '((has(self.spec) && has(self.spec.serverConfig) && has(self.spec.serverConfig.flannelIPv6Masq))
-            ? self.spec.serverConfig.flannelIPv6Masq : false) == ((has(oldSelf.spec)
-            && has(oldSelf.spec.serverConfig) && has(oldSelf.spec.serverConfig.flannelIPv6Masq))
-            ? oldSelf.spec.serverConfig.flannelIPv6Masq : false) || !(has(self.status)
-            && has(self.status.version))'
+          rule: '(self.?spec.?serverConfig.?flannelIPv6Masq.hasValue() ? self.spec.serverConfig.flannelIPv6Masq
+            : false) == (oldSelf.?spec.?serverConfig.?flannelIPv6Masq.hasValue() ?
+            oldSelf.spec.serverConfig.flannelIPv6Masq : false) || !self.?status.?version.hasValue()'
         - fieldPath: .spec.serverConfig.secretsEncryption
           message: serverConfig.secretsEncryption is immutable, because K3s requires
             the same value on all servers. Restore the previous value, or create a
             new cluster
-          rule: '((has(self.spec) && has(self.spec.serverConfig) && has(self.spec.serverConfig.secretsEncryption))
-            ? self.spec.serverConfig.secretsEncryption : ((has(self.status) && has(self.status.secretsEncryption))
-            && self.status.secretsEncryption)) == ((has(oldSelf.spec) && has(oldSelf.spec.serverConfig)
-            && has(oldSelf.spec.serverConfig.secretsEncryption)) ? oldSelf.spec.serverConfig.secretsEncryption
-            : ((has(self.status) && has(self.status.secretsEncryption)) && self.status.secretsEncryption))
-            || !(has(self.status) && has(self.status.version)) || !(has(self.status)
-            && has(self.status.secretsEncryption)) && !((has(self.spec) && has(self.spec.serverConfig)
-            && has(self.spec.serverConfig.secretsEncryption)) && (has(oldSelf.spec)
-            && has(oldSelf.spec.serverConfig) && has(oldSelf.spec.serverConfig.secretsEncryption)))'
+          rule: '(self.?spec.?serverConfig.?secretsEncryption.hasValue() ? self.spec.serverConfig.secretsEncryption
+            : (self.?status.?secretsEncryption.hasValue() && self.status.secretsEncryption))
+            == (oldSelf.?spec.?serverConfig.?secretsEncryption.hasValue() ? oldSelf.spec.serverConfig.secretsEncryption
+            : (self.?status.?secretsEncryption.hasValue() && self.status.secretsEncryption))
+            || !self.?status.?version.hasValue() || !self.?status.?secretsEncryption.hasValue()
+            && !(self.?spec.?serverConfig.?secretsEncryption.hasValue() && oldSelf.?spec.?serverConfig.?secretsEncryption.hasValue())'
         - fieldPath: .spec.serverConfig.secretsEncryptionProvider
           message: serverConfig.secretsEncryptionProvider is immutable, because K3s
             requires the same value on all servers. Restore the previous value, or
             create a new cluster
-          rule: '((has(self.spec) && has(self.spec.serverConfig) && has(self.spec.serverConfig.secretsEncryptionProvider))
-            ? self.spec.serverConfig.secretsEncryptionProvider : ''aescbc'') == ((has(oldSelf.spec)
-            && has(oldSelf.spec.serverConfig) && has(oldSelf.spec.serverConfig.secretsEncryptionProvider))
+          rule: '(self.?spec.?serverConfig.?secretsEncryptionProvider.hasValue() ?
+            self.spec.serverConfig.secretsEncryptionProvider : ''aescbc'') == (oldSelf.?spec.?serverConfig.?secretsEncryptionProvider.hasValue()
             ? oldSelf.spec.serverConfig.secretsEncryptionProvider : ''aescbc'') ||
-            !(has(self.status) && has(self.status.version))'
+            !self.?status.?version.hasValue()'
         - fieldPath: .spec.serverConfig.serviceCidr
           message: serverConfig.serviceCidr is immutable, because K3s requires the
             same value on all servers. Restore the previous value, or create a new
             cluster
-          rule: '((has(self.spec) && has(self.spec.serverConfig) && has(self.spec.serverConfig.serviceCidr))
-            ? self.spec.serverConfig.serviceCidr : ((has(self.status) && has(self.status.inheritedNetwork)
-            && has(self.status.inheritedNetwork.serviceCidr)) ? self.status.inheritedNetwork.serviceCidr
-            : [''10.43.0.0/16''])) == ((has(oldSelf.spec) && has(oldSelf.spec.serverConfig)
-            && has(oldSelf.spec.serverConfig.serviceCidr)) ? oldSelf.spec.serverConfig.serviceCidr
-            : ((has(self.status) && has(self.status.inheritedNetwork) && has(self.status.inheritedNetwork.serviceCidr))
-            ? self.status.inheritedNetwork.serviceCidr : [''10.43.0.0/16''])) || !(has(self.status)
-            && has(self.status.version))'
+          rule: '(self.?spec.?serverConfig.?serviceCidr.hasValue() ? self.spec.serverConfig.serviceCidr
+            : (self.?status.?inheritedNetwork.?serviceCidr.hasValue() ? self.status.inheritedNetwork.serviceCidr
+            : [''10.43.0.0/16''])) == (oldSelf.?spec.?serverConfig.?serviceCidr.hasValue()
+            ? oldSelf.spec.serverConfig.serviceCidr : (self.?status.?inheritedNetwork.?serviceCidr.hasValue()
+            ? self.status.inheritedNetwork.serviceCidr : [''10.43.0.0/16''])) || !self.?status.?version.hasValue()'
         - fieldPath: .spec.serverConfig.supervisorMetrics
           message: serverConfig.supervisorMetrics is immutable, because K3s requires
             the same value on all servers. Restore the previous value, or create a
             new cluster
-          rule: '((has(self.spec) && has(self.spec.serverConfig) && has(self.spec.serverConfig.supervisorMetrics))
-            ? self.spec.serverConfig.supervisorMetrics : false) == ((has(oldSelf.spec)
-            && has(oldSelf.spec.serverConfig) && has(oldSelf.spec.serverConfig.supervisorMetrics))
-            ? oldSelf.spec.serverConfig.supervisorMetrics : false) || !(has(self.status)
-            && has(self.status.version))'
+          rule: '(self.?spec.?serverConfig.?supervisorMetrics.hasValue() ? self.spec.serverConfig.supervisorMetrics
+            : false) == (oldSelf.?spec.?serverConfig.?supervisorMetrics.hasValue()
+            ? oldSelf.spec.serverConfig.supervisorMetrics : false) || !self.?status.?version.hasValue()'
     served: true
     storage: true
     subresources:
