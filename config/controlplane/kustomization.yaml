@@ -11,7 +11,7 @@ resources:
 - ../crd
 - ../rbac/controlplane
 - ../manager
-- hosted.yaml
+- aggregated-role.yaml
 
 patches:
 # Drop the other providers' CRDs.

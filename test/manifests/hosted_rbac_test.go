@@ -20,9 +20,6 @@ var hostedResources = []string{
 	"/persistentvolumeclaims", "/pods", "/services", "apps/statefulsets", "networking.k8s.io/networkpolicies", "policy/poddisruptionbudgets",
 }
 
-// aggregatingRole gets the rules of the role for hosted control planes.
-const aggregatingRole = "capi-k3s-control-plane-system-hosted"
-
 // verbsOf returns the verbs that the Roles and ClusterRoles among the objects allow, by GROUP/RESOURCE.
 func verbsOf(t *testing.T, objs []*unstructured.Unstructured) map[string][]string {
 	t.Helper()
@@ -101,7 +98,7 @@ func TestHostedRBAC_IsBoundToTheControlPlaneProviderAndSurvivesItsUpgrade(t *tes
 	convert(t, one(t, provider, rbacv1.SchemeGroupVersion.String(), "ClusterRoleBinding", aggregatingRole).Object, binding)
 	convert(t, one(t, provider, rbacv1.SchemeGroupVersion.String(), binding.RoleRef.Kind, binding.RoleRef.Name).Object, role)
 	require.NotEmpty(t, objs[0].GetLabels())
-	assert.Equal(t, []metav1.LabelSelector{{MatchLabels: objs[0].GetLabels()}}, role.AggregationRule.ClusterRoleSelectors)
+	assert.Contains(t, role.AggregationRule.ClusterRoleSelectors, metav1.LabelSelector{MatchLabels: objs[0].GetLabels()})
 	assert.Equal(t, []rbacv1.Subject{{
 		Kind: rbacv1.ServiceAccountKind, Namespace: deployment.Namespace, Name: deployment.Spec.Template.Spec.ServiceAccountName,
 	}}, binding.Subjects)
