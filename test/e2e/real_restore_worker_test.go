@@ -16,7 +16,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// testWorkerAfterRestore shows whether a worker's kubelet sees a new Pod although the restore has rolled resourceVersion back.
+// testWorkerAfterRestore checks that a worker's kubelet sees a new Pod although the restore has rolled resourceVersion back.
+// client-go resumes a watch only if its connection is refused. K3s' local load balancer accepts and closes it, so the kubelet lists again.
 func (s *dockerSuite) testWorkerAfterRestore(t *testing.T) {
 	store, err := here.StartS3(t.Context(), 9011, true)
 	require.NoError(t, err)
