@@ -28,7 +28,7 @@ func addControllers(ctx context.Context, mgr ctrl.Manager, o *options) error {
 			APIReader:        mgr.GetAPIReader(),
 			Recorder:         eventlog.Recorder(mgr.GetEventRecorder("kthreesconfig"), mgr.GetLogger()),
 			WatchFilterValue: o.watchFilter,
-		}).SetupWithManager(ctx, mgr, controllerOptions)
+		}).SetupWithManager(ctx, mgr, o.controllerFor(configKind))
 		if err != nil {
 			return fmt.Errorf("adding the bootstrap provider: %w", err)
 		}
@@ -63,7 +63,7 @@ func addControllers(ctx context.Context, mgr ctrl.Manager, o *options) error {
 		RestoreGracePeriod:          o.restoreGracePeriod,
 		TokenRotation:               feature.Gates.Enabled(tokenRotation),
 		InPlaceUpdates:              feature.Gates.Enabled(feature.InPlaceUpdates),
-	}).SetupWithManager(ctx, mgr, controllerOptions)
+	}).SetupWithManager(ctx, mgr, o.controllerFor(controlPlaneKind))
 	if err != nil {
 		return fmt.Errorf("adding the control plane provider: %w", err)
 	}

@@ -10,7 +10,6 @@ import (
 	"sigs.k8s.io/cluster-api/feature"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -37,7 +36,7 @@ func addHostedController(mgr ctrl.Manager, o *options) error {
 			Recorder:         eventlog.Recorder(mgr.GetEventRecorder("kthreeshostedcontrolplane"), mgr.GetLogger()),
 			WatchFilterValue: o.watchFilter,
 			PodOptions:       o.hosted,
-		}).SetupWithManager(ctx, mgr, controller.Options{MaxConcurrentReconciles: o.concurrency})
+		}).SetupWithManager(ctx, mgr, o.controllerFor(hostedControlPlaneKind))
 	}))
 }
 

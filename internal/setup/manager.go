@@ -49,6 +49,9 @@ func Run(args []string) error {
 	if opts.verbosityCapped {
 		klog.Warning(verbosityWarning)
 	}
+	for _, warning := range opts.warnings {
+		klog.Warning(warning)
+	}
 	if os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(gcPercent)
 	}
@@ -108,6 +111,7 @@ func newManager(o *options) (ctrl.Manager, error) {
 		Scheme:                     scheme,
 		LeaderElection:             o.leaderElect,
 		LeaderElectionID:           o.leaderElectionID,
+		LeaderElectionNamespace:    o.leaderElectionNamespace,
 		LeaderElectionResourceLock: "leases",
 		// The Lease is released once the controllers have ended, so a successor need not wait for its expiry.
 		LeaderElectionReleaseOnCancel: true,
@@ -115,6 +119,7 @@ func newManager(o *options) (ctrl.Manager, error) {
 		RenewDeadline:                 &o.renewDeadline,
 		RetryPeriod:                   &o.retryPeriod,
 		HealthProbeBindAddress:        o.healthAddr,
+		PprofBindAddress:              o.profilerAddr,
 		Metrics:                       *diagnostics,
 		WebhookServer:                 webhookServer,
 		Cache:                         cacheOptions,

@@ -3,6 +3,7 @@ package setup
 import (
 	"context"
 	"fmt"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/cluster-api/controllers/crdmigrator"
@@ -99,10 +100,21 @@ func addMigration(ctx context.Context, mgr ctrl.Manager, o *options) error {
 	if o.runs(controlPlaneControllers) {
 		kinds[&controlplanev1.KThreesControlPlane{}], kinds[&controlplanev1.KThreesControlPlaneTemplate{}] = byStatus, crdmigrator.ByObjectConfig{}
 	}
-	err := (&crdmigrator.CRDMigrator{Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), Config: kinds}).
-		SetupWithManager(ctx, mgr, controller.Options{MaxConcurrentReconciles: 1})
-	if err != nil {
+	migrator := &crdmigrator.CRDMigrator{
+		Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), Config: kinds, SkipCRDMigrationPhases: o.skippedMigrationPhases,
+	}
+	if err := migrator.SetupWithManager(ctx, mgr, controller.Options{MaxConcurrentReconciles: 1}); err != nil {
 		return fmt.Errorf("adding the migration of stored objects: %w", err)
 	}
 	return nil
+}
+
+// parsePhase parses an item of --skip-crd-migration-phases. Like cluster-api-k3s, it accepts spaces around the item.
+func parsePhase(text string) (crdmigrator.Phase, error) {
+	storage, cleanup := crdmigrator.StorageVersionMigrationPhase, crdmigrator.CleanupManagedFieldsPhase
+	phase := crdmigrator.Phase(strings.TrimSpace(text))
+	if phase != storage && phase != cleanup {
+		return "", fmt.Errorf("%q is not a phase: use %s or %s", text, storage, cleanup)
+	}
+	return phase, nil
 }

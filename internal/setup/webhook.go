@@ -45,7 +45,8 @@ type webhookServer struct {
 }
 
 func newWebhookServer(o *options, tlsOptions []func(*tls.Config)) *webhookServer {
-	return &webhookServer{options: o, Server: webhook.NewServer(webhook.Options{Port: o.webhookPort, CertDir: o.webhookCertDir, TLSOpts: tlsOptions})}
+	server := webhook.NewServer(webhook.Options{Host: o.webhookHost, Port: o.webhookPort, CertDir: o.webhookCertDir, TLSOpts: tlsOptions})
+	return &webhookServer{options: o, Server: server}
 }
 
 // Register serves a handler within limits that all handlers share.
