@@ -130,12 +130,16 @@ func providerOf(d *appsv1.Deployment) (p provider, electsLeader bool) {
 	if name := flags["leader-election-id"]; name != "" {
 		p.lease.Name = name
 	}
+	// The Cluster API Operator writes the Lease as NAMESPACE/NAME.
+	if namespace, name, found := strings.Cut(p.lease.Name, "/"); found {
+		p.lease = client.ObjectKey{Namespace: namespace, Name: name}
+	}
 	if period, err := time.ParseDuration(flags["leader-elect-retry-period"]); err == nil && period > 0 {
 		p.retryPeriod = period
 	}
 	electsLeader, _ = strconv.ParseBool(flags["leader-elect"])
 	// The kubelet expands $(VARIABLE), so the name of such a Lease is unknown.
-	return p, electsLeader && !strings.Contains(p.lease.Name, "$(")
+	return p, electsLeader && !strings.Contains(p.lease.String(), "$(")
 }
 
 // managerFlags returns the last value of each flag of the container "manager", or else of the first container.
@@ -149,6 +153,9 @@ func managerFlags(containers []corev1.Container) map[string]string {
 	for i, arg := range args {
 		flag, isFlag := strings.CutPrefix(arg, "--")
 		name, value, hasValue := strings.Cut(flag, "=")
+		if name == "enable-leader-election" {
+			name = "leader-elect"
+		}
 		switch {
 		case !isFlag:
 		case hasValue:

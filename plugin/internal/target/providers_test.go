@@ -290,3 +290,12 @@ func TestProblem_TrustsObservedRenewalsIfAPIServersDisagreeAboutTheTime(t *testi
 		assert.Empty(t, watch.Problem(t.Context()))
 	})
 }
+
+func TestProviderOf_ReadsTheFlagsOfOtherInstallers(t *testing.T) {
+	t.Parallel()
+	p := newInstallation(t).controlPlane
+	p.addFlags("--leader-elect=false", "--enable-leader-election", "--leader-election-id=leases/k3s")
+	read, electsLeader := providerOf(p.deployment)
+	assert.True(t, electsLeader)
+	assert.Equal(t, client.ObjectKey{Namespace: "leases", Name: "k3s"}, read.lease)
+}
