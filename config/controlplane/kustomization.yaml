@@ -74,7 +74,8 @@ patches:
     - op: add
       path: /spec/dnsNames
       value: [capi-k3s-control-plane-webhook-service.capi-k3s-control-plane-system.svc]
-# clusterctl treats a variable with an empty default as required, so an optional variable is its own default.
+# clusterctl treats a variable with an empty default as required, so an optional variable is its own default. That inner variable
+# needs an empty default, because Flux's strict substitution rejects an unset variable without one.
 - target:
     kind: Deployment
     name: controller-manager
@@ -87,31 +88,31 @@ patches:
       value: --leader-election-id=capk3s-control-plane
     - op: add
       path: /spec/template/spec/containers/0/args/-
-      value: --hosted-dns-peers=${CAPK3S_HOSTED_DNS_PEERS:=${CAPK3S_HOSTED_DNS_PEERS}}
+      value: --hosted-dns-peers=${CAPK3S_HOSTED_DNS_PEERS:=${CAPK3S_HOSTED_DNS_PEERS:-}}
     - op: add
       path: /spec/template/spec/containers/0/args/-
-      value: --hosted-image-pull-secret=${CAPK3S_HOSTED_IMAGE_PULL_SECRET:=${CAPK3S_HOSTED_IMAGE_PULL_SECRET}}
+      value: --hosted-image-pull-secret=${CAPK3S_HOSTED_IMAGE_PULL_SECRET:=${CAPK3S_HOSTED_IMAGE_PULL_SECRET:-}}
     - op: add
       path: /spec/template/spec/containers/0/args/-
       value: --hosted-image-repository=${CAPK3S_HOSTED_IMAGE_REPOSITORY:=docker.io/rancher/k3s}
     - op: add
       path: /spec/template/spec/containers/0/args/-
-      value: --hosted-load-balancer-class=${CAPK3S_HOSTED_LOAD_BALANCER_CLASS:=${CAPK3S_HOSTED_LOAD_BALANCER_CLASS}}
+      value: --hosted-load-balancer-class=${CAPK3S_HOSTED_LOAD_BALANCER_CLASS:=${CAPK3S_HOSTED_LOAD_BALANCER_CLASS:-}}
     - op: add
       path: /spec/template/spec/containers/0/args/-
-      value: --hosted-load-balancer-ports=${CAPK3S_HOSTED_LOAD_BALANCER_PORTS:=${CAPK3S_HOSTED_LOAD_BALANCER_PORTS}}
+      value: --hosted-load-balancer-ports=${CAPK3S_HOSTED_LOAD_BALANCER_PORTS:=${CAPK3S_HOSTED_LOAD_BALANCER_PORTS:-}}
     - op: add
       path: /spec/template/spec/containers/0/args/-
-      value: --hosted-node-selector=${CAPK3S_HOSTED_NODE_SELECTOR:=${CAPK3S_HOSTED_NODE_SELECTOR}}
+      value: --hosted-node-selector=${CAPK3S_HOSTED_NODE_SELECTOR:=${CAPK3S_HOSTED_NODE_SELECTOR:-}}
     - op: add
       path: /spec/template/spec/containers/0/args/-
-      value: --hosted-priority-class=${CAPK3S_HOSTED_PRIORITY_CLASS:=${CAPK3S_HOSTED_PRIORITY_CLASS}}
+      value: --hosted-priority-class=${CAPK3S_HOSTED_PRIORITY_CLASS:=${CAPK3S_HOSTED_PRIORITY_CLASS:-}}
     - op: add
       path: /spec/template/spec/containers/0/args/-
-      value: --hosted-service-annotations=${CAPK3S_HOSTED_SERVICE_ANNOTATIONS:=${CAPK3S_HOSTED_SERVICE_ANNOTATIONS}}
+      value: --hosted-service-annotations=${CAPK3S_HOSTED_SERVICE_ANNOTATIONS:=${CAPK3S_HOSTED_SERVICE_ANNOTATIONS:-}}
     - op: add
       path: /spec/template/spec/containers/0/args/-
-      value: --hosted-tolerations=${CAPK3S_HOSTED_TOLERATIONS:=${CAPK3S_HOSTED_TOLERATIONS}}
+      value: --hosted-tolerations=${CAPK3S_HOSTED_TOLERATIONS:=${CAPK3S_HOSTED_TOLERATIONS:-}}
     - op: replace
       path: /spec/template/spec/volumes/0/secret/secretName
       value: capi-k3s-control-plane-webhook-service-cert
