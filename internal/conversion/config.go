@@ -241,11 +241,13 @@ func configToV1Beta1(config *bootstrapv1.KThreesConfig, old *bootstrapv1beta1.KT
 }
 
 func configFromV1Beta2(old *bootstrapv1beta2.KThreesConfig, config *bootstrapv1.KThreesConfig) {
-	config.Spec, config.Status = specFromV1Beta2(&old.Spec), configStatusFrom(&old.Status)
+	config.Spec, config.Status = specFromV1Beta2(&old.Spec), configStatusFrom(&old.Status.KThreesConfigStatus)
 }
 
 func configToV1Beta2(config *bootstrapv1.KThreesConfig, old *bootstrapv1beta2.KThreesConfig) {
-	old.Spec, old.Status = specToV1Beta2(&config.Spec), configStatusTo(&config.Status)
+	old.Spec = specToV1Beta2(&config.Spec)
+	old.Status.KThreesConfigStatus = configStatusTo(&config.Status)
+	old.Status.V1Beta2.Conditions = config.Status.Conditions
 }
 
 func configTemplateFromV1Beta1(old *bootstrapv1beta1.KThreesConfigTemplate, template *bootstrapv1.KThreesConfigTemplate) {

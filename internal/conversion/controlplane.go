@@ -49,6 +49,7 @@ func controlPlaneToV1Beta1(controlPlane *controlplanev1.KThreesControlPlane, old
 	old.Status = controlPlaneStatusTo(&controlPlane.Status).KThreesControlPlaneStatus
 }
 
+// controlPlaneFromV1Beta2 does not read the [aliases], because [foldAliases] has moved their values.
 func controlPlaneFromV1Beta2(old *controlplanev1beta2.KThreesControlPlane, controlPlane *controlplanev1.KThreesControlPlane) {
 	controlPlane.Spec = controlplanev1.KThreesControlPlaneSpec{
 		Replicas: old.Spec.Replicas,
@@ -57,13 +58,14 @@ func controlPlaneFromV1Beta2(old *controlplanev1beta2.KThreesControlPlane, contr
 			ObjectMeta: clusterv1.ObjectMeta(old.Spec.MachineTemplate.ObjectMeta),
 			Spec: controlplanev1.KThreesControlPlaneMachineTemplateSpec{
 				InfrastructureRef: referenceFrom(old.Spec.MachineTemplate.InfrastructureRef),
-				MachineSettings:   machineSettingsFrom(&old.Spec.MachineTemplate),
+				MachineSettings:   machineSettingsFrom(&old.Spec.MachineTemplate.MachineTemplate),
 			},
 		},
 		KThreesConfigSpec: specFromV1Beta2(&old.Spec.KThreesConfigSpec),
 		Rollout:           controlplanev1.RolloutSpec{After: timeFrom(old.Spec.RolloutAfter)},
 		Remediation:       remediationFrom(old.Spec.RemediationStrategy),
 	}
+	controlPlane.Spec.MachineTemplate.Spec.ReadinessGates = old.Spec.MachineTemplate.ReadinessGates
 	controlPlane.Status = controlPlaneStatusFrom(&old.Status)
 }
 
@@ -74,8 +76,11 @@ func controlPlaneToV1Beta2(controlPlane *controlplanev1.KThreesControlPlane, old
 		Version:             spec.Version,
 		KThreesConfigSpec:   specToV1Beta2(&spec.KThreesConfigSpec),
 		RolloutAfter:        timeTo(spec.Rollout.After),
-		MachineTemplate:     machineTemplateTo(spec.MachineTemplate.ObjectMeta, &spec.MachineTemplate.Spec.MachineSettings),
 		RemediationStrategy: remediationTo(spec.Remediation),
+		MachineTemplate: controlplanev1beta2.ContractMachineTemplate{
+			MachineTemplate: machineTemplateTo(spec.MachineTemplate.ObjectMeta, &spec.MachineTemplate.Spec.MachineSettings),
+			ReadinessGates:  spec.MachineTemplate.Spec.ReadinessGates,
+		},
 	}
 	old.Spec.MachineTemplate.InfrastructureRef = referenceTo(spec.MachineTemplate.Spec.InfrastructureRef)
 	old.Status = controlPlaneStatusTo(&controlPlane.Status)
@@ -96,7 +101,7 @@ func controlPlaneTemplateFromV1Beta2(old *controlplanev1beta2.KThreesControlPlan
 
 func controlPlaneTemplateToV1Beta2(template *controlplanev1.KThreesControlPlaneTemplate, old *controlplanev1beta2.KThreesControlPlaneTemplate) {
 	spec := &template.Spec.Template.Spec
-	old.Spec.Template.Spec = controlplanev1beta2.ServersSpec{
+	old.Spec.Template.Spec = controlplanev1beta2.KThreesControlPlaneTemplateResourceSpec{
 		KThreesConfigSpec:   specToV1Beta2(&spec.KThreesConfigSpec),
 		RolloutAfter:        timeTo(spec.Rollout.After),
 		MachineTemplate:     machineTemplateTo(spec.MachineTemplate.ObjectMeta, &spec.MachineTemplate.Spec),
@@ -105,11 +110,14 @@ func controlPlaneTemplateToV1Beta2(template *controlplanev1.KThreesControlPlaneT
 }
 
 func machineSettingsFrom(old *controlplanev1beta2.MachineTemplate) controlplanev1.MachineSettings {
-	return controlplanev1.MachineSettings{Deletion: controlplanev1.MachineDeletionSpec{
-		NodeDrainTimeoutSeconds:        secondsFrom(old.NodeDrainTimeout),
-		NodeVolumeDetachTimeoutSeconds: secondsFrom(old.NodeVolumeDetachTimeout),
-		NodeDeletionTimeoutSeconds:     secondsFrom(old.NodeDeletionTimeout),
-	}}
+	return controlplanev1.MachineSettings{
+		Taints: old.Spec.Taints,
+		Deletion: controlplanev1.MachineDeletionSpec{
+			NodeDrainTimeoutSeconds:        secondsFrom(old.NodeDrainTimeout),
+			NodeVolumeDetachTimeoutSeconds: secondsFrom(old.NodeVolumeDetachTimeout),
+			NodeDeletionTimeoutSeconds:     secondsFrom(old.NodeDeletionTimeout),
+		},
+	}
 }
 
 func machineTemplateTo(metadata clusterv1.ObjectMeta, settings *controlplanev1.MachineSettings) controlplanev1beta2.MachineTemplate {
@@ -118,6 +126,7 @@ func machineTemplateTo(metadata clusterv1.ObjectMeta, settings *controlplanev1.M
 		NodeDrainTimeout:        secondsTo(settings.Deletion.NodeDrainTimeoutSeconds),
 		NodeVolumeDetachTimeout: secondsTo(settings.Deletion.NodeVolumeDetachTimeoutSeconds),
 		NodeDeletionTimeout:     secondsTo(settings.Deletion.NodeDeletionTimeoutSeconds),
+		Spec:                    controlplanev1beta2.MachineSpec{Taints: settings.Taints},
 	}
 }
 

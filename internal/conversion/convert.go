@@ -88,6 +88,8 @@ func convert(object *unstructured.Unstructured, from schema.GroupVersionKind, ve
 	}
 	// The object is not used below, so that a large one can be freed.
 	converted := (&unstructured.Unstructured{Object: map[string]any{"metadata": object.Object["metadata"]}}).DeepCopy()
+	lost := readChanges(converted)
+	foldAliases(aliases[from], original, converted, lost)
 	fields, err := forward(original)
 	if errors.Is(err, errUndecodable) {
 		dropUndecodable(original, func(part map[string]any) bool { _, err := forward(part); return err == nil })
@@ -96,7 +98,6 @@ func convert(object *unstructured.Unstructured, from schema.GroupVersionKind, ve
 	if err != nil {
 		return nil, err
 	}
-	lost := readChanges(converted)
 	undo(fields, lost[version])
 	delete(lost, version)
 	returned, err := backward(fields)
@@ -119,6 +120,8 @@ func convert(object *unstructured.Unstructured, from schema.GroupVersionKind, ve
 	lost[from.Version] = changes(original, returned)
 
 	converted.SetGroupVersionKind(schema.GroupVersionKind{Group: from.Group, Version: version, Kind: from.Kind})
+	decodes := func(part map[string]any) bool { _, err := backward(part); return err == nil }
+	unfoldAliases(aliases[converted.GroupVersionKind()], fields, converted, lost, decodes)
 	maps.Copy(converted.Object, fields)
 	return converted, writeChanges(converted, lost)
 }

@@ -132,6 +132,56 @@ func TestConvert_DumpedObjectsSurviveARoundTrip(t *testing.T) {
 	}
 }
 
+func TestConvert_ServesStatusV1Beta2(t *testing.T) {
+	const conditions = `[{type: Available, status: "True", reason: Available, message: "", observedGeneration: 2, lastTransitionTime: "2027-01-01T00:00:00Z"}]`
+	const counters = "readyReplicas: 2, availableReplicas: 1, upToDateReplicas: 3"
+	for kind, status := range map[string]string{
+		"bootstrap.cluster.x-k8s.io/v1beta4, kind: KThreesConfig":          "{conditions: " + conditions + "}",
+		"controlplane.cluster.x-k8s.io/v1beta4, kind: KThreesControlPlane": "{conditions: " + conditions + ", " + counters + "}",
+	} {
+		stored := parse(t, "{apiVersion: "+kind+", status: "+status+"}")
+		served, _, err := unstructured.NestedMap(mustConvert(t, stored, "v1beta2").Object, "status", "v1beta2")
+		require.NoError(t, err)
+		assert.Equal(t, stored.Object["status"], served, kind)
+	}
+}
+
+func TestConvert_KeepsOnlyTheCountersOfStatusV1Beta2(t *testing.T) {
+	old := parse(t, `{apiVersion: controlplane.cluster.x-k8s.io/v1beta2, kind: KThreesControlPlane, status: {
+		replicas: 3, readyReplicas: 3, updatedReplicas: 3, v1beta2: {readyReplicas: 2, availableReplicas: 1, upToDateReplicas: 0,
+		conditions: [{type: ControlPlaneComponentsHealthy, status: "False", reason: NotHealthy}]}}}`)
+	want := map[string]any{"replicas": int64(3), "readyReplicas": int64(2), "availableReplicas": int64(1), "upToDateReplicas": int64(0)}
+	assert.Equal(t, want, mustConvert(t, old, hub).Object["status"])
+}
+
+func TestConvert_KeepsTheTaintsOfATemplate(t *testing.T) {
+	old := parse(t, `{apiVersion: controlplane.cluster.x-k8s.io/v1beta2, kind: KThreesControlPlaneTemplate,
+		spec: {template: {spec: {machineTemplate: {spec: {taints: [{key: a, effect: NoSchedule, propagation: Always}]}}}}}}`)
+	taints, _, err := unstructured.NestedSlice(mustConvert(t, old, hub).Object, "spec", "template", "spec", "machineTemplate", "spec", "taints")
+	require.NoError(t, err)
+	assert.Equal(t, []any{map[string]any{"key": "a", "effect": "NoSchedule", "propagation": "Always"}}, taints)
+}
+
+func TestConvert_IgnoresAnInvalidAnnotationOfAnAlias(t *testing.T) {
+	for _, replaced := range []string{"null", "5", "[]"} {
+		stored := parse(t, `{apiVersion: controlplane.cluster.x-k8s.io/v1beta4, kind: KThreesControlPlane, spec: {rollout: {after: "2027-01-01T00:00:00Z"}}}`)
+		stored.SetAnnotations(map[string]string{
+			bootstrapv1.ConversionAnnotation:                    `{"spec.rollout.after":[{"original":` + replaced + `}]}`,
+			bootstrapv1.ConversionAnnotation + "-rollout-after": "",
+		})
+		spec := mustConvert(t, stored, "v1beta2").Object["spec"].(map[string]any)
+		assert.NotContains(t, spec, "rolloutAfter")
+		assert.Equal(t, map[string]any{"after": "2027-01-01T00:00:00Z"}, spec["rollout"])
+	}
+}
+
+func parse(t *testing.T, manifest string) *unstructured.Unstructured {
+	t.Helper()
+	object := &unstructured.Unstructured{}
+	require.NoError(t, yaml.Unmarshal([]byte(manifest), object))
+	return object
+}
+
 func conditionsOf(object *unstructured.Unstructured) []map[string]any {
 	var conditions []map[string]any
 	list, _, _ := unstructured.NestedSlice(object.Object, "status", "conditions")

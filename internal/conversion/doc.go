@@ -6,5 +6,5 @@
 // recorded field is restored, unless it was modified in the meantime.
 //
 // convert.go implements this for all kinds, and changes.go records and restores the differences. config.go, controlplane.go and status.go
-// convert the individual fields. webhook.go serves the conversion webhook.
+// convert the individual fields, and aliases.go those that have two names. webhook.go serves the conversion webhook.
 package conversion

@@ -35,6 +35,8 @@ spec:
     nodeDrainTimeout: 5m0s
     nodeVolumeDetachTimeout: 5m0s
     nodeDeletionTimeout: 5m0s
+    readinessGates: [{conditionType: A}]
+    spec: {taints: [{key: a, effect: NoSchedule, propagation: Always}]}
   files:
   - {path: /a, owner: root, permissions: "0600", encoding: base64, content: YQ==, contentFrom: {secret: {name: a, key: b}}}
   preK3sCommands: [a]
@@ -69,6 +71,12 @@ spec:
     airGappedInstallScriptPath: /a
 `
 
+// aliasValues are not part of everything, because an alias hides the effect of the field that it overrides.
+var aliasValues = map[string]any{
+	"rollout.after":          "2027-01-01T00:00:00Z",
+	"machineTemplate.taints": []any{map[string]any{"key": "b", "effect": "NoSchedule", "propagation": "Always"}},
+}
+
 var row = regexp.MustCompile("(?m)^\\| `([^`]+)` \\| (v1beta1|v1beta2|both) \\| ([^|]*)\\|")
 
 func TestDocs_FieldTableMatchesTheConversion(t *testing.T) {
@@ -91,7 +99,7 @@ func TestDocs_FieldTableMatchesTheConversion(t *testing.T) {
 				}
 				actual := map[string][]string{}
 				object := &unstructured.Unstructured{}
-				require.NoError(t, yaml.Unmarshal([]byte("kind: "+kind+everything), &object.Object))
+				require.NoError(t, yaml.Unmarshal([]byte("metadata: {name: a}\nkind: "+kind+everything), &object.Object))
 				for _, field := range fieldsIn(t, crd, version) {
 					actual[field] = effect(t, object, crd, version, field)
 				}
@@ -107,6 +115,9 @@ func effect(t *testing.T, object *unstructured.Unstructured, crd, version, field
 	group, _, _ := strings.Cut(crd, "_")
 	object = object.DeepCopy()
 	object.SetAPIVersion(group + "/" + version)
+	if value, isAlias := aliasValues[field]; isAlias {
+		require.NoError(t, unstructured.SetNestedField(object.Object, value, strings.Split("spec."+field, ".")...))
+	}
 	with := mustConvert(t, object, hub).Object["spec"]
 	parent, names := object.Object["spec"].(map[string]any), strings.Split(field, ".")
 	for _, name := range names[:len(names)-1] {
@@ -125,7 +136,7 @@ func effect(t *testing.T, object *unstructured.Unstructured, crd, version, field
 }
 
 // whole are objects that the page describes without their fields.
-var whole = regexp.MustCompile(`(^|[.])(infrastructureTemplate|infrastructureRef|metadata)$`)
+var whole = regexp.MustCompile(`(^|[.])(infrastructureTemplate|infrastructureRef|metadata|taints|readinessGates)$`)
 
 // differences finds the fields that differ.
 func differences(found map[string]bool, path string, a, b any) {
@@ -148,7 +159,7 @@ func differences(found map[string]bool, path string, a, b any) {
 			differences(found, strings.TrimPrefix(path+"."+name, "."), a[name], b[name])
 		}
 	case []any:
-		if _, ofObjects := a[0].(map[string]any); ofObjects {
+		if _, ofObjects := a[0].(map[string]any); ofObjects && !whole.MatchString(path) {
 			differences(found, path+"[]", a[0], b.([]any)[0])
 			return
 		}
@@ -169,7 +180,7 @@ func fieldsIn(t *testing.T, file, version string) []string {
 	var visit func(prefix string, schema apiextensionsv1.JSONSchemaProps)
 	visit = func(prefix string, schema apiextensionsv1.JSONSchemaProps) {
 		for name, field := range schema.Properties {
-			if field.Items != nil && field.Items.Schema.Type == "object" {
+			if field.Items != nil && field.Items.Schema.Type == "object" && !whole.MatchString(name) {
 				name, field = name+"[]", *field.Items.Schema
 			}
 			switch {

@@ -1,6 +1,8 @@
 package conversion
 
 import (
+	"cmp"
+
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -31,7 +33,8 @@ func configStatusTo(status *bootstrapv1.KThreesConfigStatus) bootstrapv1beta1.KT
 }
 
 // controlPlaneStatusFrom converts a v1beta2 control plane status to the storage version. It converts only the fields that Cluster
-// API needs until the next reconcile recomputes the status.
+// API needs until the next reconcile recomputes the status. It drops the conditions in status.v1beta2: those of this operator are
+// also in status.conditions, and it would never update those of cluster-api-k3s.
 func controlPlaneStatusFrom(old *controlplanev1beta2.KThreesControlPlaneStatus) controlplanev1.KThreesControlPlaneStatus {
 	status := controlplanev1.KThreesControlPlaneStatus{
 		Conditions:         conditionsFrom(old.Conditions),
@@ -46,6 +49,10 @@ func controlPlaneStatusFrom(old *controlplanev1beta2.KThreesControlPlaneStatus) 
 	if old.Replicas != nil {
 		status.AvailableReplicas = new(max(0, *old.Replicas-ptr.Deref(old.UnavailableReplicas, 0)))
 	}
+	// These counters have the same definitions as those of the storage version.
+	status.ReadyReplicas = cmp.Or(old.V1Beta2.ReadyReplicas, status.ReadyReplicas)
+	status.AvailableReplicas = cmp.Or(old.V1Beta2.AvailableReplicas, status.AvailableReplicas)
+	status.UpToDateReplicas = cmp.Or(old.V1Beta2.UpToDateReplicas, status.UpToDateReplicas)
 	if old.Version != "" {
 		status.Versions = []clusterv1.StatusVersion{{Version: old.Version, Replicas: max(0, ptr.Deref(old.Replicas, 0))}}
 	}
@@ -76,7 +83,16 @@ func controlPlaneStatusTo(status *controlplanev1.KThreesControlPlaneStatus) cont
 			Machine: last.Machine, Timestamp: last.Time, RetryCount: ptr.Deref(last.RetryCount, 0),
 		}
 	}
-	return controlplanev1beta2.KThreesControlPlaneStatus{KThreesControlPlaneStatus: old, Version: status.Version}
+	return controlplanev1beta2.KThreesControlPlaneStatus{
+		KThreesControlPlaneStatus: old,
+		Version:                   status.Version,
+		V1Beta2: controlplanev1beta2.V1Beta2Status{
+			Conditions:        status.Conditions,
+			ReadyReplicas:     status.ReadyReplicas,
+			AvailableReplicas: status.AvailableReplicas,
+			UpToDateReplicas:  status.UpToDateReplicas,
+		},
+	}
 }
 
 // conditionsFrom converts v1beta1 conditions. It keeps the conditions that this operator wrote, and drops those that

@@ -50,6 +50,25 @@ type AgentConfig struct {
 	AirGappedInstallScriptPath string `json:"airGappedInstallScriptPath,omitempty"`
 }
 
+// KThreesConfigStatus is the observed state of a KThreesConfig.
+type KThreesConfigStatus struct {
+	v1beta1.KThreesConfigStatus `json:",inline"`
+
+	// v1beta2 holds the status in the format of Cluster API's v1beta2 contract.
+	// +optional
+	V1Beta2 V1Beta2Status `json:"v1beta2,omitempty,omitzero"`
+}
+
+// V1Beta2Status holds conditions in the format of Cluster API's v1beta2 contract.
+type V1Beta2Status struct {
+	// conditions represent the observations of the object's current state.
+	// +optional
+	// +listType=map
+	// +listMapKey=type
+	// +kubebuilder:validation:MaxItems=32
+	Conditions []metav1.Condition `json:"conditions,omitempty"`
+}
+
 // +kubebuilder:resource:path=kthreesconfigs,shortName=k3c,scope=Namespaced,categories=cluster-api
 // +kubebuilder:subresource:status
 // +kubebuilder:printcolumn:name="Ready",type="boolean",JSONPath=".status.ready",description="Bootstrap data is ready"
@@ -66,7 +85,7 @@ type KThreesConfig struct {
 
 	// status is the observed state of the KThreesConfig.
 	// +optional
-	Status v1beta1.KThreesConfigStatus `json:"status,omitempty,omitzero"`
+	Status KThreesConfigStatus `json:"status,omitempty,omitzero"`
 }
 
 // KThreesConfigTemplateSpec is the desired state of a KThreesConfigTemplate.

@@ -208,6 +208,44 @@ spec:
                             type: string
                           nodeVolumeDetachTimeout:
                             type: string
+                          spec:
+                            properties:
+                              taints:
+                                items:
+                                  properties:
+                                    effect:
+                                      enum:
+                                      - NoSchedule
+                                      - PreferNoSchedule
+                                      - NoExecute
+                                      type: string
+                                    key:
+                                      maxLength: 317
+                                      minLength: 1
+                                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*\/)?([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]$
+                                      type: string
+                                    propagation:
+                                      enum:
+                                      - Always
+                                      - OnInitialization
+                                      type: string
+                                    value:
+                                      maxLength: 63
+                                      minLength: 1
+                                      pattern: ^(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?$
+                                      type: string
+                                  required:
+                                  - effect
+                                  - key
+                                  - propagation
+                                  type: object
+                                maxItems: 64
+                                type: array
+                                x-kubernetes-list-map-keys:
+                                - key
+                                - effect
+                                x-kubernetes-list-type: map
+                            type: object
                         required:
                         - infrastructureRef
                         type: object

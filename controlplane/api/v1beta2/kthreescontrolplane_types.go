@@ -3,6 +3,7 @@ package v1beta2
 import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	bootstrapv1beta2 "github.com/capk3s/capk3s/bootstrap/api/v1beta2"
 	"github.com/capk3s/capk3s/controlplane/api/v1beta1"
@@ -17,7 +18,43 @@ type KThreesControlPlaneSpec struct {
 	// version is the K3s version of the servers.
 	Version string `json:"version"`
 
+	// machineTemplate describes the control plane Machines.
+	// +optional
+	MachineTemplate ContractMachineTemplate `json:"machineTemplate,omitempty,omitzero"`
+
+	// rollout is set by Cluster API from the Cluster's topology. cluster-api-k3s lacks this field.
+	// +optional
+	Rollout Rollout `json:"rollout,omitempty,omitzero"`
+
 	ServersSpec `json:",inline"`
+}
+
+// Rollout holds the rollout settings of Cluster API's contract.
+type Rollout struct {
+	// after overrides rolloutAfter.
+	// +optional
+	After metav1.Time `json:"after,omitempty,omitzero"`
+}
+
+// ContractMachineTemplate is a MachineTemplate with the optional fields of Cluster API's v1beta1 contract. cluster-api-k3s lacks
+// them. Cluster API sets them from the Cluster's topology, and stops reconciling that topology if the schema rejects one.
+type ContractMachineTemplate struct {
+	MachineTemplate `json:",inline"`
+
+	// readinessGates lists additional conditions that must be true for a Machine to be ready.
+	// +optional
+	// +listType=map
+	// +listMapKey=conditionType
+	// +kubebuilder:validation:MaxItems=32
+	ReadinessGates []clusterv1.MachineReadinessGate `json:"readinessGates,omitempty"`
+
+	// taints overrides spec.taints.
+	// +optional
+	// +listType=map
+	// +listMapKey=key
+	// +listMapKey=effect
+	// +kubebuilder:validation:MaxItems=64
+	Taints []clusterv1.MachineTaint `json:"taints,omitempty"`
 }
 
 // ServersSpec holds the fields that KThreesControlPlane and KThreesControlPlaneTemplate share.
@@ -30,10 +67,6 @@ type ServersSpec struct {
 	// +optional
 	// +kubebuilder:validation:Format=date-time
 	RolloutAfter string `json:"rolloutAfter,omitempty"`
-
-	// machineTemplate describes the control plane Machines.
-	// +optional
-	MachineTemplate MachineTemplate `json:"machineTemplate,omitempty,omitzero"`
 
 	// remediationStrategy controls how unhealthy Machines are replaced.
 	// +optional
@@ -60,6 +93,21 @@ type MachineTemplate struct {
 	// nodeDeletionTimeout is the maximum time to retry deleting a Node, for example 10s.
 	// +optional
 	NodeDeletionTimeout string `json:"nodeDeletionTimeout,omitempty"`
+
+	// spec is the desired state of the Machines.
+	// +optional
+	Spec MachineSpec `json:"spec,omitempty,omitzero"`
+}
+
+// MachineSpec is the desired state of the control plane Machines.
+type MachineSpec struct {
+	// taints lists the taints that Cluster API propagates to the Nodes.
+	// +optional
+	// +listType=map
+	// +listMapKey=key
+	// +listMapKey=effect
+	// +kubebuilder:validation:MaxItems=64
+	Taints []clusterv1.MachineTaint `json:"taints,omitempty"`
 }
 
 // KThreesControlPlaneStatus is the observed state of a K3s control plane.
@@ -69,6 +117,27 @@ type KThreesControlPlaneStatus struct {
 	// version is the lowest K3s version that any server runs.
 	// +optional
 	Version string `json:"version,omitempty"`
+
+	// v1beta2 holds the status in the format of Cluster API's v1beta2 contract.
+	// +optional
+	V1Beta2 V1Beta2Status `json:"v1beta2,omitempty,omitzero"`
+}
+
+// V1Beta2Status is the status of a control plane in the format of Cluster API's v1beta2 contract.
+type V1Beta2Status struct {
+	bootstrapv1beta2.V1Beta2Status `json:",inline"`
+
+	// readyReplicas is the number of Machines whose Ready condition is true.
+	// +optional
+	ReadyReplicas *int32 `json:"readyReplicas,omitempty"`
+
+	// availableReplicas is the number of Machines whose Available condition is true.
+	// +optional
+	AvailableReplicas *int32 `json:"availableReplicas,omitempty"`
+
+	// upToDateReplicas is the number of Machines whose UpToDate condition is true.
+	// +optional
+	UpToDateReplicas *int32 `json:"upToDateReplicas,omitempty"`
 }
 
 // +kubebuilder:resource:path=kthreescontrolplanes,shortName=k3cp,scope=Namespaced,categories=cluster-api
@@ -107,7 +176,16 @@ type KThreesControlPlaneTemplateResource struct {
 	ObjectMeta metav1.ObjectMeta `json:"metadata,omitempty,omitzero"`
 
 	// spec is the desired state of each KThreesControlPlane.
-	Spec ServersSpec `json:"spec"`
+	Spec KThreesControlPlaneTemplateResourceSpec `json:"spec"`
+}
+
+// KThreesControlPlaneTemplateResourceSpec is a KThreesControlPlaneSpec without the fields that Cluster API sets.
+type KThreesControlPlaneTemplateResourceSpec struct {
+	// machineTemplate describes the control plane Machines.
+	// +optional
+	MachineTemplate MachineTemplate `json:"machineTemplate,omitempty,omitzero"`
+
+	ServersSpec `json:",inline"`
 }
 
 // +kubebuilder:resource:path=kthreescontrolplanetemplates,shortName=k3cpt,scope=Namespaced,categories=cluster-api
