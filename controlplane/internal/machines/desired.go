@@ -78,16 +78,19 @@ func (d *Desired) Machine(machine *clusterv1.Machine) *clusterv1.Machine {
 			},
 		},
 	}
-	desired.Spec.Taints = template.Spec.Taints
-	if len(template.Spec.Taints) > 0 && !feature.Gates.Enabled(feature.MachineTaintPropagation) {
-		// While the MachineTaintPropagation feature gate is disabled, Cluster API's webhook rejects new taints. So leave the
-		// Machine's taints unchanged.
-		//
-		// Clearing the taints would be unsafe, because the gate affects all clusters. Disabling the gate by mistake would allow
-		// workloads to be scheduled on the servers of every cluster.
-		desired.Spec.Taints = machine.Spec.Taints
+	if d.AcceptsTaints() {
+		desired.Spec.Taints = template.Spec.Taints
 	}
 	return desired
+}
+
+// AcceptsTaints reports whether Cluster API accepts Machines with taints, which depends on its feature gate MachineTaintPropagation.
+//
+// A Machine with taints shows that it does, even if this provider's gate is disabled. That is the state after a takeover, because
+// cluster-api-k3s has no such gate. Replacements without the taints would allow workloads to be scheduled on the servers.
+func (g *Group) AcceptsTaints() bool {
+	tainted := g.WithRetired().Filter(func(m *clusterv1.Machine) bool { return len(m.Spec.Taints) > 0 })
+	return len(tainted) > 0 || feature.Gates.Enabled(feature.MachineTaintPropagation)
 }
 
 // machineLabels returns the labels of a Machine, its KThreesConfig and its infrastructure machine. The user's labels cannot

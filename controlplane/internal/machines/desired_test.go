@@ -97,6 +97,7 @@ func TestDesiredMachine_KeepsTaintsWithoutTheFeatureGate(t *testing.T) {
 	assert.Empty(t, d.Machine(d.Machines["m0"]).Spec.Taints, "Cluster API rejects new taints")
 	d.Machines["m0"].Spec.Taints = taints
 	assert.Equal(t, taints, d.Machine(d.Machines["m0"]).Spec.Taints)
+	assert.Equal(t, taints, d.Machine(&clusterv1.Machine{Name: "replacement"}).Spec.Taints)
 	d.ControlPlane.Spec.MachineTemplate.Spec.Taints = nil
 	assert.Empty(t, d.Machine(d.Machines["m0"]).Spec.Taints)
 }
