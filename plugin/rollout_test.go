@@ -9,7 +9,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -66,31 +65,6 @@ func TestRestart_WithATopologyPatchesTheCluster(t *testing.T) {
 	env.Refresh(t, f.controlPlane)
 	assert.False(t, f.cluster.Spec.Topology.ControlPlane.Rollout.After.IsZero())
 	assert.True(t, f.controlPlane.Spec.Rollout.After.IsZero(), "the topology controller writes it")
-}
-
-// Cluster API writes the time into the control plane in the version that the ClusterClass names. v1beta2 lacks the field.
-func TestRestart_WithAnOlderClassPatchesTheControlPlane(t *testing.T) {
-	t.Parallel()
-	for version, direct := range map[string]bool{"v1beta2": true, "v1beta3": false} {
-		t.Run(version, func(t *testing.T) {
-			f := newFixture(t, func(c *clusterv1.Cluster) {
-				c.Spec.Topology = clusterv1.Topology{ClassRef: clusterv1.ClusterClassRef{Name: "class"}, Version: envtest.Version}
-			})
-			older := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"version": f.controlPlane.Spec.Version}}}
-			older.SetAPIVersion("controlplane.cluster.x-k8s.io/" + version)
-			older.SetKind(controlplanev1.KThreesControlPlaneKind)
-			older.SetNamespace(f.controlPlane.Namespace)
-			older.SetName(f.controlPlane.Name)
-			applied := client.ApplyConfigurationFromUnstructured(older)
-			require.NoError(t, env.Client.Apply(context.Background(), applied, client.FieldOwner("capi-topology"), client.ForceOwnership))
-
-			require.Zero(t, f.run(t, "rollout", "restart", "c").code)
-			env.Refresh(t, f.controlPlane)
-			assert.Equal(t, !direct, f.controlPlane.Spec.Rollout.After.IsZero())
-			env.Refresh(t, f.cluster)
-			assert.Equal(t, direct, f.cluster.Spec.Topology.ControlPlane.Rollout.After.IsZero())
-		})
-	}
 }
 
 func TestRestart_FailsIfItWouldHaveNoEffect(t *testing.T) {

@@ -3,8 +3,6 @@ package rollout
 import (
 	"context"
 	"fmt"
-	"path"
-	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -48,9 +46,8 @@ func (s serverGroup) restart(ctx context.Context, now time.Time, suggestStatus b
 		result.Note += " To wait for the rollout, run: " + s.RolloutCommand("status")
 	}
 	// For a Cluster with a topology, set rollout.after in the topology, because the topology controller would revert a direct
-	// change to the control plane. If the ClusterClass uses the v1beta1 or v1beta2 control plane API, the topology controller
-	// cannot write rollout.after, so patch the control plane directly.
-	if s.Cluster.Spec.Topology.IsDefined() && !s.hasOlderClass() {
+	// change to the control plane.
+	if s.Cluster.Spec.Topology.IsDefined() {
 		result.Kind, result.Field = "Cluster", "spec.topology.controlPlane.rollout.after"
 		return result, output.Patch(ctx, s.Client, s.Cluster, result, func() { s.Cluster.Spec.Topology.ControlPlane.Rollout.After = after })
 	}
@@ -63,17 +60,6 @@ func (s serverGroup) restartEffect() string {
 	}
 	return "K3s will restart on each server, one at a time." + s.RestartNote() +
 		" A restart does not run the bootstrap commands again, and does not apply new data in a referenced Secret."
-}
-
-// hasOlderClass reports whether the cluster's ClusterClass uses the v1beta1 or v1beta2 control plane API, which have no
-// spec.rollout.after field.
-func (s serverGroup) hasOlderClass() bool {
-	// The topology controller writes the control plane in the API version that the ClusterClass uses. The controller's
-	// managedFields entry on the control plane records that version.
-	return slices.ContainsFunc(s.Fields().Meta.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
-		version := path.Base(entry.APIVersion)
-		return entry.Manager == target.TopologyManager && (version == "v1beta1" || version == "v1beta2")
-	})
 }
 
 // checkRestart returns an error if a restart would have no effect or would overwrite a scheduled rollout.

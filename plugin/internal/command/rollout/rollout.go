@@ -83,9 +83,7 @@ the meantime. The command fails if spec.replicas is 0, or if the claim with the 
 
 If the Cluster uses a ClusterClass, rollout.after is set where the topology controller will not revert it:
 
-  - Control plane: in the Cluster's spec.topology.controlPlane. If the
-    ClusterClass uses the v1beta1 or v1beta2 control plane API, it is set on the
-    control plane itself.
+  - Control plane: in the Cluster's spec.topology.controlPlane.
   - MachineDeployment: on the MachineDeployment itself, which preserves the
     ClusterClass's rollout strategy. If the Cluster's topology already sets
     rollout.after for the MachineDeployment, it is updated there instead.
