@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/test/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -132,6 +133,21 @@ func TestTakeoverPlan_ReportsTheOperatorsActions(t *testing.T) {
 			require.Equal(t, 2, run("takeover", "plan", "nobody"))
 		})
 	}
+
+	t.Run("a field of a later release is refused", func(t *testing.T) {
+		crd := &apiextensionsv1.CustomResourceDefinition{Name: "kthreesconfigtemplates.bootstrap.cluster.x-k8s.io"}
+		const field = `"path":"/spec/versions/1/schema/openAPIV3Schema/properties/spec/properties/later"`
+		patch := func(operation string) {
+			require.NoError(t, older.Client.Patch(t.Context(), crd, client.RawPatch(types.JSONPatchType, []byte(operation))))
+		}
+		patch(`[{"op":"add",` + field + `,"value":{"type":"string"}}]`)
+		defer patch(`[{"op":"remove",` + field + `}]`)
+
+		var out, errOut bytes.Buffer
+		assert.Equal(t, 2, plugin.Run(t.Context(), []string{"takeover", "plan", "-A", "--kubeconfig", kubeconfig}, &out, &errOut))
+		assert.Empty(t, out.String())
+		assert.Contains(t, errOut.String(), "KThreesConfigTemplate v1beta2: field spec.later")
+	})
 
 	// The objects have no field of that version, so only the served versions identify it.
 	t.Run("their own v1beta3 is refused", func(t *testing.T) {

@@ -1,4 +1,5 @@
-// Package crdschema validates objects against this project's embedded CRDs, with the API server's code but without a cluster.
+// Package crdschema validates objects against this project's embedded CRDs, with the API server's code but without a cluster. It
+// also compares other CRDs with the embedded CRDs.
 package crdschema
 
 import (
@@ -56,12 +57,20 @@ func For(kind schema.GroupVersionKind) (*Validator, error) {
 	return v, nil
 }
 
-func readSchema(kind schema.GroupVersionKind) (*apiextensions.JSONSchemaProps, error) {
-	// A missing file yields a definition without versions.
+// readDefinition returns the embedded CRD of a kind. The CRD of an unknown kind has no versions.
+func readDefinition(kind schema.GroupKind) (*apiextensionsv1.CustomResourceDefinition, error) {
 	content, _ := crd.Bases.ReadFile("bases/" + kind.Group + "_" + strings.ToLower(kind.Kind) + "s.yaml")
 	definition := &apiextensionsv1.CustomResourceDefinition{}
 	if err := yaml.Unmarshal(content, definition); err != nil {
 		return nil, fmt.Errorf("decoding the embedded CRD of %s: %w", kind.Kind, err)
+	}
+	return definition, nil
+}
+
+func readSchema(kind schema.GroupVersionKind) (*apiextensions.JSONSchemaProps, error) {
+	definition, err := readDefinition(kind.GroupKind())
+	if err != nil {
+		return nil, err
 	}
 	for _, version := range definition.Spec.Versions {
 		if version.Served && version.Name == kind.Version && definition.Spec.Names.Kind == kind.Kind {

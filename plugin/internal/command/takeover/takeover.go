@@ -11,16 +11,9 @@ import (
 	"text/tabwriter"
 
 	"github.com/spf13/cobra"
-	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/capk3s/capk3s/plugin/internal/cli"
-
-	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
-	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/legacy/v1beta3"
 	"github.com/capk3s/capk3s/plugin/internal/output"
 	"github.com/capk3s/capk3s/plugin/internal/target"
 )
@@ -86,6 +79,9 @@ Run this command before you upgrade the providers. It changes nothing. Without a
 namespace. It connects to each control plane endpoint to compare the Secrets with the servers. It does not apply to hosted
 control planes, and names the hosted clusters that it skips.
 
+The check fails if the installed CRDs have an API version, a field or a value that this release does not know, because the
+upgrade would drop it. You need permission to read these CRDs.
+
 The exit code is 0 without findings, 1 with findings, and 2 if the check failed.`,
 		Example: `  # Check all clusters in all namespaces
   clusterctl k3s takeover plan -A
@@ -127,7 +123,7 @@ func planTakeover(ctx context.Context, c *cli.Env, wanted target.Reference, all 
 	if err != nil {
 		return nil, err
 	}
-	if err := checkTakeoverVersions(m); err != nil {
+	if err := checkInstalledCRDs(ctx, m); err != nil {
 		return nil, err
 	}
 	result := &takeover{Clusters: []clusterTakeover{}}
@@ -156,32 +152,6 @@ func planTakeover(ctx context.Context, c *cli.Env, wanted target.Reference, all 
 			strings.TrimSpace("Cluster "+wanted.Name))
 	}
 	return result, failed
-}
-
-// checkTakeoverVersions returns an error if the installed CRDs serve the v1beta3 API of cluster-api-k3s, which is incompatible
-// with this operator's API version of the same name.
-//
-// Objects of the two APIs can look identical, so the check relies on the list of served versions. This operator's CRDs serve
-// v1beta3 either alone (v0.1.0) or together with the current API version. Any other list with v1beta3 comes from cluster-api-k3s.
-func checkTakeoverVersions(m *target.Management) error {
-	for _, kind := range []schema.GroupKind{
-		{Group: controlplanev1.GroupVersion.Group, Kind: controlplanev1.KThreesControlPlaneKind},
-		{Group: bootstrapv1.GroupVersion.Group, Kind: bootstrapv1.KThreesConfigKind},
-	} {
-		mappings, err := m.RESTMapper().RESTMappings(kind)
-		if err != nil && !meta.IsNoMatchError(err) {
-			return fmt.Errorf("looking up the API versions of %s: %w", kind.Kind, err)
-		}
-		served := sets.New[string]()
-		for _, mapping := range mappings {
-			served.Insert(mapping.GroupVersionKind.Version)
-		}
-		if served.Has(v1beta3.Version) && served.Len() > 1 && !served.Has(controlplanev1.GroupVersion.Version) {
-			return fmt.Errorf("cannot migrate from this cluster-api-k3s installation, because it serves %s in API version %s: %s",
-				kind.Kind, v1beta3.Version, v1beta3.ForeignAdvice)
-		}
-	}
-	return nil
 }
 
 // hostedTakeover says why the command does not apply to a hosted cluster.
