@@ -48,18 +48,34 @@ func Publish(t *testing.T, env *environment.Env) *Release {
 	signed := runWorkflow(t, repository, filepath.Join(releases, "capk3s/capk3s"))
 	cache, err := programs.CacheDir()
 	require.NoError(t, err)
-	require.NoError(t, os.Mkdir(filepath.Join(releases, "kubernetes-sigs"), 0o755))
-	require.NoError(t, os.Symlink(filepath.Join(cache, "manifests/cluster-api"), filepath.Join(releases, "kubernetes-sigs/cluster-api")))
-	if dir := os.Getenv(environment.CertManagerVariable); dir != "" {
-		pinned, err := os.ReadDir(filepath.Join(cache, "manifests/cert-manager"))
+	pinned := func(project string) string {
+		versions, err := os.ReadDir(filepath.Join(cache, "manifests", project))
 		require.NoError(t, err)
-		repository := filepath.Join(releases, "cert-manager/cert-manager")
-		require.NoError(t, os.MkdirAll(repository, 0o755))
-		require.NoError(t, os.Symlink(dir, filepath.Join(repository, pinned[len(pinned)-1].Name())))
+		return versions[len(versions)-1].Name()
+	}
+	core := pinned("cluster-api")
+	serve(t, filepath.Join(cache, "manifests/cluster-api", core), filepath.Join(releases, "kubernetes-sigs/cluster-api"), core, earlierClusterAPI)
+	if dir := os.Getenv(environment.CertManagerVariable); dir != "" {
+		serve(t, dir, filepath.Join(releases, "cert-manager/cert-manager"), pinned("cert-manager"), earlierCertManager)
 	}
 	variables, err := env.ServeReleases(releases)
 	require.NoError(t, err)
 	return &Release{repository: repository, signed: signed, variables: variables}
+}
+
+// The "up" of v0.9.0 installs these versions. It gets the pinned files under their names.
+const (
+	earlierClusterAPI  = "v1.14.2"
+	earlierCertManager = "v1.21.1"
+)
+
+// serve publishes the files in dir as the given versions of a repository.
+func serve(t *testing.T, dir, repository string, versions ...string) {
+	t.Helper()
+	require.NoError(t, os.MkdirAll(repository, 0o755))
+	for _, version := range versions {
+		require.NoError(t, os.Symlink(dir, filepath.Join(repository, version)))
+	}
 }
 
 // ghStandIn publishes the files where the environment's GitHub has them. cosignStandIn notes what it was asked to sign, which
