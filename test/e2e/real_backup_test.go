@@ -14,6 +14,7 @@ import (
 	"filippo.io/age"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
 
 	"github.com/capk3s/capk3s/internal/backuprecord"
 	"github.com/capk3s/capk3s/test/environment"
@@ -127,11 +128,24 @@ func (s *dockerSuite) testUpBackup(t *testing.T) {
 		requirePairs("3")
 		assert.Regexp(c.t, `^capk3s-up-\S+-[12]\d{9}$`, c.runOn("host-1", "ls "+snapshotDir+" | grep capk3s-up"))
 	})
+	revokedCA := c.runOn("host-1", "cat /var/lib/rancher/k3s/server/tls/client-ca.crt")
 	c.scenario(t, "a CA rotation writes the backup", func() {
 		previous := backuprecord.Of(c.controlPlane()).Keys
 		run("clusterctl k3s certificates rotate lab --identity key.txt --wait --timeout " + patience.String())
 		requirePairs("4")
 		c.reconnect()
 		assert.NotEqual(c.t, previous.CAs, backuprecord.Of(c.controlPlane()).Keys.CAs)
+	})
+	c.scenario(t, "a rollback repeats the CA rotation", func() {
+		c.mark("lost")
+		c.runOn("host-1", "systemctl stop k3s")
+		output := run("clusterctl k3s up lab --servers pi1 --identity key.txt --erase-hosts --snapshot $(ls lab-*.snapshot.age | tail -n 2 | head -n 1)")
+		assert.Contains(c.t, output, "older than a rotation of the CAs")
+		assert.Contains(c.t, output, clusterIsReady)
+		c.attach()
+		assert.Empty(c.t, c.marks())
+		current := c.runOn("host-1", "cat /var/lib/rancher/k3s/server/tls/client-ca.crt")
+		assert.NotEqual(c.t, revokedCA, current)
+		assert.Equal(c.t, current, strings.TrimSpace(string(c.secret("lab-cca").Data[corev1.TLSCertKey])))
 	})
 }
