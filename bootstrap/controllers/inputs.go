@@ -31,7 +31,11 @@ func (r *Reconciler) readNode(ctx context.Context, s *scope, role bootdata.Role)
 	key := client.ObjectKeyFromObject(s.cluster)
 	var err error
 	if !s.isForeignWorker() {
-		if node.Certs, err = certs.Lookup(ctx, r.inputs(s), key); err != nil {
+		lookup := certs.Lookup
+		if role == bootdata.FirstServer {
+			lookup = certs.LookupForFirstServer
+		}
+		if node.Certs, err = lookup(ctx, r.inputs(s), key); err != nil {
 			return nil, setUnavailable(s.config, err, bootstrapv1.CertificatesAvailableCondition, bootstrapv1.WaitingForCertificatesReason,
 				"Waiting for the certificate authorities of Cluster "+s.cluster.Name)
 		}

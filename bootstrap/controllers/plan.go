@@ -39,7 +39,8 @@ func checkPreconditions(s *scope) error {
 // clusterSecretNames returns the names of the Secrets that the control plane manages for a cluster: the token, the CAs, the
 // kubeconfig and the backup of the KThreesControlPlane's annotations.
 func clusterSecretNames(cluster string) []string {
-	return append(certs.SecretNames(cluster), token.SecretName(cluster), token.SnapshotSecretName(cluster), clustersecret.RecordsSecretName(cluster))
+	return append(certs.SecretNames(cluster), certs.CopySecretName(cluster),
+		token.SecretName(cluster), token.SnapshotSecretName(cluster), clustersecret.RecordsSecretName(cluster))
 }
 
 // nameIsFree rejects a KThreesConfig whose name ends in a suffix that control plane Secrets use, such as -token. The bootstrap

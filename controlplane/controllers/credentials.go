@@ -55,15 +55,16 @@ func (s *scope) hasServerWithNode() bool {
 
 func (r *Reconciler) credentialsInput(s *scope) credentials.Input {
 	in := credentials.Input{
-		Keeper:         r.keeper(s),
-		Memory:         &s.memory.Credentials,
-		Phase:          s.state().Phase,
-		Proxy:          s.proxy,
-		Record:         s.record,
-		Rotation:       s.rotation.record,
-		NeedsNewServer: s.needsNewServer(),
-		TokenCopies:    func(ctx context.Context) ([]token.Token, error) { return r.tokensInBootstrapData(ctx, s) },
-		OldestWorker:   func(ctx context.Context) (time.Time, error) { return s.OldestWorker(ctx, r.Client) },
+		Keeper:           r.keeper(s),
+		Memory:           &s.memory.Credentials,
+		Phase:            s.state().Phase,
+		Proxy:            s.proxy,
+		Record:           s.record,
+		Rotation:         s.rotation.record,
+		NeedsNewServer:   s.needsNewServer(),
+		RestoreRequested: s.requestedRestore() != nil,
+		TokenCopies:      func(ctx context.Context) ([]token.Token, error) { return r.tokensInBootstrapData(ctx, s) },
+		OldestWorker:     func(ctx context.Context) (time.Time, error) { return s.OldestWorker(ctx, r.Client) },
 		Reachable: func(ctx context.Context) error {
 			_, err := workload.HealthyClient(ctx, r.ClusterCache, client.ObjectKeyFromObject(s.Cluster))
 			return err

@@ -119,7 +119,7 @@ func (s *scope) rotationServers() []rotation.Server {
 // planTokenRotation plans the next step of a token rotation. It runs after all other planners, because a rotation starts only if
 // they change nothing.
 func planTokenRotation(s *scope, p *plan) {
-	in := rotation.Input{Request: s.rotationRequest(), Servers: s.rotation.servers, Results: s.rotation.results, Verified: s.credentials.Token != nil}
+	in := rotation.Input{Request: s.rotationRequest(), Servers: s.rotation.servers, Results: s.rotation.results, Verified: s.credentials.TokenSecretUsable()}
 	if record := cmp.Or(p.record, s.record); record.Restores() {
 		in.Restore = rotation.Restore{
 			Started: !record.Served, Served: record.Served, HasServer: s.Machines[record.Machine] != nil,

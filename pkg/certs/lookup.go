@@ -24,8 +24,25 @@ const (
 )
 
 // Lookup reads a cluster's key pairs, except the root, and never writes. If a Secret is missing, the error satisfies
-// apierrors.IsNotFound. An unusable Secret results in a [*refusal.Error].
+// apierrors.IsNotFound. An unusable Secret results in a [*refusal.Error]. While [Reconcile] uses the copy, so does Lookup.
 func Lookup(ctx context.Context, reader client.Reader, cluster client.ObjectKey) (*Set, error) {
+	return lookup(ctx, reader, cluster, inUse)
+}
+
+// LookupForFirstServer is like [Lookup], but prefers the copy. The first server then gets the recorded keys, even if a tool has
+// just overwritten a Secret.
+func LookupForFirstServer(ctx context.Context, reader client.Reader, cluster client.ObjectKey) (*Set, error) {
+	return lookup(ctx, reader, cluster, func(copied *corev1.Secret) bool { return copied != nil })
+}
+
+func lookup(ctx context.Context, reader client.Reader, cluster client.ObjectKey, prefers func(copied *corev1.Secret) bool) (*Set, error) {
+	copied, err := readCopy(ctx, cluster, reader)
+	if err != nil {
+		return nil, err
+	}
+	if prefers(copied) {
+		return setOf(secretsIn(copied), time.Now())
+	}
 	found, err := readSecrets(ctx, reader, cluster, requiredPurposes)
 	if err != nil {
 		return nil, err
@@ -39,6 +56,15 @@ func Lookup(ctx context.Context, reader client.Reader, cluster client.ObjectKey)
 
 // LookupPair reads one key pair, even if the cluster's other key pairs are missing. It returns the same errors as [Lookup].
 func LookupPair(ctx context.Context, reader client.Reader, cluster client.ObjectKey, purpose Purpose) (KeyPair, error) {
+	if purpose != Root {
+		copied, err := readCopy(ctx, cluster, reader)
+		if err != nil {
+			return KeyPair{}, err
+		}
+		if inUse(copied) {
+			return fromSecret(purpose, secretsIn(copied)[purpose], time.Now())
+		}
+	}
 	secret, err := clustersecret.Read(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: purpose.SecretName(cluster.Name)}, reader)
 	if err != nil {
 		return KeyPair{}, err

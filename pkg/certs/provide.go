@@ -78,9 +78,12 @@ func (r *reconciler) create(ctx context.Context, secrets map[Purpose]*corev1.Sec
 	return created, nil
 }
 
-// restore creates the missing CA Secrets from the key pairs of a running server. A Secret may be missing because it was deleted,
+// restore creates the missing CA Secrets from the copy, or else from a running server. A Secret may be missing because it was deleted,
 // or because the cluster was created by cluster-api-k3s, which lets K3s generate some of the keys.
 func (r *reconciler) restore(ctx context.Context, secrets map[Purpose]*corev1.Secret, missing []Purpose) error {
+	if restored, err := r.restoreFromCopy(ctx, secrets, missing); restored || err != nil {
+		return err
+	}
 	source := cmp.Or(r.RecoversFrom, "a server")
 	pairs, err := r.Recover(ctx)
 	if err != nil {
@@ -105,13 +108,8 @@ func (r *reconciler) restore(ctx context.Context, secrets map[Purpose]*corev1.Se
 			rejections = append(rejections, fmt.Sprintf(" The key pair that %s returned for Secret %s was rejected: %v.", source, r.name(purpose), err))
 			continue
 		}
-		created, err := r.create(ctx, secrets, purpose, validated.data())
-		if err != nil {
+		if err := r.restoreSecret(ctx, secrets, purpose, validated.data(), source); err != nil {
 			return err
-		}
-		if created {
-			r.Recorder.Eventf(r.EffectiveOwner().Object, secrets[purpose], corev1.EventTypeNormal, RestoredEvent, "Provide",
-				"Restored Secret %s from %s", r.name(purpose), source)
 		}
 	}
 	if len(lost) == 0 {
@@ -127,6 +125,15 @@ func (r *reconciler) restore(ctx context.Context, secrets map[Purpose]*corev1.Se
 			"%s each Secret from a backup. Without a backup, create the Secret with type cluster.x-k8s.io/secret, and set its %s and %s to the content of %s. "+
 			"See https://github.com/capk3s/capk3s/blob/main/docs/disaster-recovery.md#recover-the-cas",
 		r.names(lost), source, strings.Join(rejections, ""), advice, certKey, keyKey, serverFiles(lost)).RetryIn(recoveryRetry)
+}
+
+func (r *reconciler) restoreSecret(ctx context.Context, secrets map[Purpose]*corev1.Secret, purpose Purpose, data map[string][]byte, source string) error {
+	created, err := r.create(ctx, secrets, purpose, data)
+	if created {
+		r.Recorder.Eventf(r.EffectiveOwner().Object, secrets[purpose], corev1.EventTypeNormal, RestoredEvent, "Provide",
+			"Restored Secret %s from %s", r.name(purpose), source)
+	}
+	return err
 }
 
 // correctEtcdCA replaces an etcd CA that cluster-api-k3s generated but the servers do not use. That provider generates a new CA

@@ -35,7 +35,7 @@ const (
 // SecretName returns the name of the Secret with a cluster's key pair.
 func (p Purpose) SecretName(cluster string) string { return cluster + "-" + string(p) }
 
-// SecretNames returns the names of all Secrets that this package manages for a cluster.
+// SecretNames returns the names of a cluster's CA Secrets and of its kubeconfig Secret. It omits [CopySecretName].
 func SecretNames(cluster string) []string {
 	names := []string{KubeconfigSecretName(cluster)}
 	for _, purpose := range allPurposes {

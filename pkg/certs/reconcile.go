@@ -71,6 +71,11 @@ type Input struct {
 	// is set. [Verifications] can cache its results.
 	Verify VerifyFunc
 
+	// KeepsCopy maintains the Secret [CopySecretName], and uses it if a CA Secret is lost or overwritten. VerifyCopy is then
+	// required. It is like Verify, but is called with the copy's key pairs, so it needs its own cache.
+	KeepsCopy  bool
+	VerifyCopy VerifyFunc
+
 	// Cache avoids validating unchanged CAs again. It is optional.
 	Cache *Cache
 }
@@ -79,8 +84,9 @@ type Input struct {
 // Secrets' owner references and labels. It overwrites an existing CA only during a rotation, or to replace an unused etcd CA that
 // cluster-api-k3s generated. If nothing has changed, Reconcile reads only from the cache and writes nothing.
 //
-// If the CAs are not usable, Reconcile returns a [*refusal.Error] that says why. Two problems leave the CAs usable, and are
-// returned together with them: an ownership conflict on a Secret, and a requested rotation that is not possible.
+// If the CAs are not usable, Reconcile returns a [*refusal.Error] that says why. These problems leave the CAs usable, and are
+// returned together with them: an ownership conflict on a Secret, a requested rotation that is not possible, and unusable Secrets
+// whose previous keys are in the copy; see [Input.KeepsCopy].
 func Reconcile(ctx context.Context, in Input) (*Set, error) {
 	r := reconciler{in}
 	if err := r.EffectiveOwner().CheckControlPlaneRef(r.Cluster); err != nil {
@@ -90,29 +96,42 @@ func Reconcile(ctx context.Context, in Input) (*Set, error) {
 	if err != nil {
 		return nil, err
 	}
-	if _, err := r.check(secrets); err != nil {
-		return nil, err
+	set, contested, err := r.accept(ctx, secrets)
+	if refused := refusal.In(err); refused != nil {
+		return r.fallBack(ctx, secrets, refused)
 	}
-	if err := r.createMissing(ctx, secrets); err != nil {
-		return nil, err
-	}
-	contested, err := r.ensureMetadata(ctx, secrets)
 	if err != nil {
 		return nil, err
 	}
-	// Validate the Secrets again. If a metadata patch conflicted, ensureMetadata read that Secret again, and its data may have
-	// changed.
-	set, err := r.check(secrets)
-	if err != nil {
-		return nil, err
+	copyErr := r.updateCopy(ctx, secrets)
+	if copyErr != nil && !r.Initialized {
+		// The first server gets its keys from the copy.
+		return nil, copyErr
 	}
-	if err := r.verify(ctx, set); err != nil {
-		return nil, err
-	}
-	return set, cmp.Or(contested, r.rotate(ctx, secrets, set))
+	return set, cmp.Or(contested, copyErr, r.rotate(ctx, secrets, set))
 }
 
 type reconciler struct{ Input }
+
+// accept completes the Secrets and their metadata, and returns their key pairs if the cluster may use them. For contested, see
+// [reconciler.ensureMetadata].
+func (r *reconciler) accept(ctx context.Context, secrets map[Purpose]*corev1.Secret) (set *Set, contested, err error) {
+	if _, err := r.check(secrets); err != nil {
+		return nil, nil, err
+	}
+	if err := r.createMissing(ctx, secrets); err != nil {
+		return nil, nil, err
+	}
+	if contested, err = r.ensureMetadata(ctx, secrets); err != nil {
+		return nil, nil, err
+	}
+	// Validate the Secrets again. If a metadata patch conflicted, ensureMetadata read that Secret again, and its data may have
+	// changed.
+	if set, err = r.check(secrets); err != nil {
+		return nil, nil, err
+	}
+	return set, contested, r.verify(ctx, set)
+}
 
 // read returns the existing CA Secrets. It reads from the cache, and falls back to the API server if an expected Secret is
 // missing.
@@ -140,13 +159,15 @@ func (r *reconciler) check(secrets map[Purpose]*corev1.Secret) (*Set, error) {
 	return r.Cache.setOf(secrets, r.Now)
 }
 
-// createMissing creates the missing Secrets. It restores them from a server if the cluster is initialized, and generates them
-// otherwise.
+// createMissing creates the missing Secrets. It restores them if the cluster is initialized, and generates them otherwise. It
+// never creates a supplied Secret, because the supplier could not change the Secret's type afterwards.
 func (r *reconciler) createMissing(ctx context.Context, secrets map[Purpose]*corev1.Secret) error {
 	missing := missingOf(requiredPurposes, secrets)
 	switch {
 	case len(missing) == 0:
 		return nil
+	case r.Supplies(controlplanev1.SuppliedCertificateAuthorities):
+		return r.awaitSupplied(missing)
 	case r.Initialized:
 		return r.restore(ctx, secrets, missing)
 	case r.canGenerate(secrets):
@@ -154,9 +175,18 @@ func (r *reconciler) createMissing(ctx context.Context, secrets map[Purpose]*cor
 	}
 	return refusal.New(controlplanev1.CertificatesIncompleteReason,
 		"The supplied certificate authorities are incomplete: found %s, but not %s. Create each missing Secret. "+
+			"If a tool creates them, add CertificateAuthorities to spec.suppliedSecrets. "+
 			"To let the operator generate all CAs instead, save a copy of the existing Secrets, then delete them. "+
 			"See https://github.com/capk3s/capk3s/blob/main/docs/certificates.md#supply-your-own-cas",
 		r.names(slices.Sorted(maps.Keys(secrets))), r.names(missing))
+}
+
+func (r *reconciler) awaitSupplied(missing []Purpose) error {
+	wait := r.AwaitSupplied(controlplanev1.SuppliedCertificateAuthorities, r.names(missing))
+	if r.Initialized {
+		wait.Message += ". To let the operator restore the missing keys instead, remove that entry"
+	}
+	return wait
 }
 
 // canGenerate reports whether the missing CAs of a new cluster may be generated. That is true if no CA Secret exists yet, or if

@@ -33,6 +33,9 @@ type Set struct {
 	// managedRoot is true if the root Secret exists and the operator may change its data.
 	managedRoot bool
 
+	// fromCopy is true if [Reconcile] has read the key pairs from the copy.
+	fromCopy bool
+
 	// summary holds precomputed results if the set was read through a [Cache]. Otherwise it is nil.
 	summary *summary
 }
@@ -66,6 +69,9 @@ func (s *Set) Pair(purpose Purpose) (KeyPair, bool) {
 	pair, ok := s.pairs[purpose]
 	return pair, ok
 }
+
+// FromCopy reports whether [Reconcile] has read the key pairs from the Secret [CopySecretName], because the CA Secrets are unusable.
+func (s *Set) FromCopy() bool { return s.fromCopy }
 
 // ClientCA returns the CA that signs client certificates.
 func (s *Set) ClientCA() KeyPair { return s.pairs[ClientCA] }

@@ -155,7 +155,12 @@ func (k *Keeper) Create(ctx context.Context, name string, data map[string][]byte
 		Data: data,
 	}
 	k.setMetadata(secret, true)
-	err = k.Client.Create(ctx, secret)
+	return k.create(ctx, secret)
+}
+
+func (k *Keeper) create(ctx context.Context, secret *corev1.Secret) (*corev1.Secret, bool, error) {
+	name := secret.Name
+	err := k.Client.Create(ctx, secret)
 	if apierrors.IsAlreadyExists(err) {
 		secret, err = Read(ctx, k.key(name), k.APIReader)
 		return secret, false, err

@@ -17,13 +17,16 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// Owner is the control plane, of any kind, that controls a cluster's Secrets. All fields are required.
+// Owner is the control plane, of any kind, that controls a cluster's Secrets. All fields except Supplied are required.
 type Owner struct {
 	// Object is the control plane object.
 	Object client.Object
 
 	// Kind is the kind of Object. It is a separate field because clients leave the TypeMeta of typed objects empty.
 	Kind schema.GroupVersionKind
+
+	// Supplied is the control plane's spec.suppliedSecrets.
+	Supplied []controlplanev1.SuppliedSecret
 
 	// ReadState reads the Cluster, the owner and the initialization state from the API server, without a cache.
 	ReadState func(ctx context.Context, reader client.Reader, cluster client.ObjectKey) (OwnerState, error)
@@ -46,8 +49,9 @@ type OwnerState struct {
 // ControlPlaneOwner returns the Owner for a KThreesControlPlane.
 func ControlPlaneOwner(controlPlane *controlplanev1.KThreesControlPlane) Owner {
 	return Owner{
-		Object: controlPlane,
-		Kind:   controlplanev1.GroupVersion.WithKind(controlplanev1.KThreesControlPlaneKind),
+		Object:   controlPlane,
+		Supplied: controlPlane.Spec.SuppliedSecrets,
+		Kind:     controlplanev1.GroupVersion.WithKind(controlplanev1.KThreesControlPlaneKind),
 		ReadState: func(ctx context.Context, reader client.Reader, cluster client.ObjectKey) (OwnerState, error) {
 			facts, err := initialization.Read(ctx, reader, cluster, client.ObjectKeyFromObject(controlPlane))
 			if err != nil {

@@ -17,6 +17,10 @@ import (
 // The same patch stores the result of the verification. takeOwnership returns the token only if Machines may use it.
 func (r *reconciler) takeOwnership(ctx context.Context, verified verification) (*Token, error) {
 	r.annotate(verified.signature, verified.caHashes...)
+	if verified.fromHistory {
+		// The previous value needs its hashes again when the user restores it.
+		delete(r.Annotations, controlplanev1.TokenMatchedCAHashesAnnotation)
+	}
 	owned, err := r.Keeper.EnsureMetadata(ctx, verified.secret)
 	switch {
 	case owned == nil:
@@ -27,6 +31,8 @@ func (r *reconciler) takeOwnership(ctx context.Context, verified verification) (
 			return nil, err
 		}
 		return r.takeOwnership(ctx, verified)
+	case verified.fromHistory:
+		return verified.token, verified.refused
 	case verified.refused != nil:
 		return nil, verified.refused
 	}

@@ -13,10 +13,17 @@ import (
 )
 
 // createOrRestore creates the token Secret. It generates a token only if the cluster was never initialized, and otherwise restores
-// the lost token.
+// the lost token. It waits for a supplied token that it cannot restore.
 func (r *reconciler) createOrRestore(ctx context.Context) (*corev1.Secret, error) {
+	supplied := r.Supplies(controlplanev1.SuppliedToken)
 	if r.Initialized {
-		return r.restore(ctx, nil)
+		secret, err := r.restore(ctx, nil)
+		if refused := refusal.In(err); !supplied || refused == nil {
+			return secret, err
+		}
+	}
+	if supplied {
+		return nil, r.AwaitSupplied(controlplanev1.SuppliedToken, "Secret "+r.name())
 	}
 	if err := r.Keeper.MayGenerate(ctx); err != nil {
 		return nil, err
@@ -35,9 +42,12 @@ func (r *reconciler) store(ctx context.Context, old *corev1.Secret, token Token,
 		r.Annotations[controlplanev1.TokenGeneratedForAnnotation] = origin(r.Keeper, []byte(token.Server))
 	}
 	stored := old != nil
-	if stored {
+	switch {
+	case stored:
 		secret, err = r.Keeper.Replace(ctx, old, token.data(serverKey))
-	} else {
+	case r.Supplies(controlplanev1.SuppliedToken):
+		secret, stored, err = r.Keeper.CreateSupplied(ctx, r.name(), token.data(serverKey))
+	default:
 		secret, stored, err = r.Keeper.Create(ctx, r.name(), token.data(serverKey))
 	}
 	if stored && err == nil {

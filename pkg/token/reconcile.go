@@ -36,6 +36,10 @@ type Input struct {
 	// maintains the Secret and marks its token as unverified.
 	Rotating bool
 
+	// FallsBack lets Machines join with the current token of the history while the token Secret is unusable; see [KeepForSnapshots].
+	// Do not set it before a snapshot restore, which uses the token in the Secret.
+	FallsBack bool
+
 	// Secret is used instead of the cached token Secret if it is not nil. Set it after a write that the cache may not show yet.
 	Secret *Secret
 
@@ -60,7 +64,8 @@ type Input struct {
 // Reconcile returns a cluster's join token. The control plane controller calls it, and it takes four steps:
 //
 //  1. Look up the Secret <cluster>-token.
-//  2. If it is missing, create it for a new cluster, or restore the lost token of an initialized cluster.
+//  2. If it is missing, create it for a new cluster, or restore the lost token of an initialized cluster. If the control plane's
+//     spec.suppliedSecrets lists the token, wait for the Secret instead of generating a token.
 //  3. Verify the token with the servers.
 //  4. Take controlling ownership of the Secret from a KThreesConfig or any other controller.
 //
@@ -71,7 +76,8 @@ type Input struct {
 // token that the servers have rejected.
 //
 // If the token is not usable, Reconcile returns a [*refusal.Error] that says why. An ownership conflict on the Secret leaves the
-// token usable, so Reconcile then returns both the token and an error with reason TokenContested.
+// token usable, so Reconcile then returns both the token and an error with reason TokenContested. It also returns both if it uses the
+// history's token; see [Input.FallsBack].
 func Reconcile(ctx context.Context, in Input) (*Token, error) {
 	r := &reconciler{in}
 	if err := r.EffectiveOwner().CheckControlPlaneRef(r.Cluster); err != nil {

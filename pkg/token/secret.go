@@ -2,7 +2,6 @@ package token
 
 import (
 	"context"
-	"crypto/hmac"
 	"errors"
 	"slices"
 	"strings"
@@ -76,10 +75,7 @@ func fileOf(key string) string {
 // signedIndex returns the index of the candidate token whose signature matches the Secret's
 // [controlplanev1.TokenVerifiedAnnotation], or -1 if there is no match.
 func signedIndex(interpretations []interpretation, secret *corev1.Secret, serverCA certs.KeyPair) int {
-	return slices.IndexFunc(interpretations, func(r interpretation) bool {
-		signature := r.token().Signature(serverCA)
-		return signature != "" && hmac.Equal([]byte(signature), []byte(secret.Annotations[controlplanev1.TokenVerifiedAnnotation]))
-	})
+	return slices.IndexFunc(interpretations, func(r interpretation) bool { return r.token().isSigned(secret, serverCA) })
 }
 
 // recordedIndex chooses among the token pairs that parseSecret returned. It returns the index of the pair that the cluster is

@@ -95,8 +95,8 @@ type Kept struct {
 	Current string
 }
 
-// ReadKept reads the token history from the first reader that has the Secret. The history is empty until the cluster is
-// initialized.
+// ReadKept reads the token history from the first reader that has the Secret. The history is empty if the Secret is
+// missing.
 func ReadKept(ctx context.Context, cluster client.ObjectKey, readers ...client.Reader) (Kept, error) {
 	secret, err := clustersecret.Read(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: SnapshotSecretName(cluster.Name)}, readers...)
 	if err != nil {

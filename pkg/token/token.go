@@ -87,28 +87,37 @@ func LookupForRestore(ctx context.Context, reader client.Reader, cluster client.
 }
 
 func lookup(ctx context.Context, reader client.Reader, cluster client.ObjectKey, serverCA certs.KeyPair, restores bool) (*Token, error) {
-	secret, interpretations, err := read(ctx, reader, cluster)
-	if err != nil {
-		return nil, err
+	secret, interpretations, invalid := read(ctx, reader, cluster)
+	if secret == nil {
+		return nil, invalid
 	}
 	// A restore verifies the token during a rotation. If the previous servers come back, the rotation continues and invalidates it.
 	if !restores && clustersecret.IsMarked(secret) && parseNext(secret) != nil {
 		return nil, refusal.New(controlplanev1.TokenUnverifiedReason,
 			"Waiting for the token rotation to finish. See the control plane's status.token.rotation")
 	}
-	signed := signedIndex(interpretations, secret, serverCA)
 	// Accept a missing CA hash annotation, because earlier releases did not set it.
 	hash := secret.Annotations[controlplanev1.TokenCAHashAnnotation]
-	caChanged := hash != "" && hash != caHash(serverCA)
-	if signed < 0 || caChanged {
-		return nil, refusal.New(controlplanev1.TokenUnverifiedReason,
-			"Waiting for the control plane to verify the token in Secret %s. If this persists, see the control plane's TokenAvailable condition",
-			secret.Name)
+	if caUnchanged := hash == "" || hash == caHash(serverCA); caUnchanged {
+		if signed := signedIndex(interpretations, secret, serverCA); signed >= 0 {
+			if err := interpretations[signed].checkCA(secret, serverCA, cluster.Name); err != nil {
+				return nil, err
+			}
+			return interpretations[signed].token(), nil
+		}
+		// A restore waits, because the user may have just written the snapshot's token to the Secret.
+		if !restores {
+			if kept, err := signedInHistory(ctx, reader, cluster, secret, serverCA); kept != nil || err != nil {
+				return kept, err
+			}
+		}
 	}
-	if err := interpretations[signed].checkCA(secret, serverCA, cluster.Name); err != nil {
-		return nil, err
+	if invalid != nil {
+		return nil, invalid
 	}
-	return interpretations[signed].token(), nil
+	return nil, refusal.New(controlplanev1.TokenUnverifiedReason,
+		"Waiting for the control plane to verify the token in Secret %s. If this persists, see the control plane's TokenAvailable condition",
+		secret.Name)
 }
 
 // Stored returns the token in a cluster's token Secret. Unlike [Lookup], it does not require the token to be verified, so use the

@@ -1,6 +1,7 @@
 package token
 
 import (
+	"cmp"
 	"context"
 
 	corev1 "k8s.io/api/core/v1"
@@ -21,8 +22,11 @@ type verification struct {
 	// caHashes holds the CA hashes that the Secret's values contain.
 	caHashes []string
 
-	// refused says why Machines must not use the token. It is nil if they may.
+	// refused says why Machines must not use the Secret's token. It is nil if they may.
 	refused *refusal.Error
+
+	// fromHistory is true if token is the history's current token, which Machines use instead of the refused token.
+	fromHistory bool
 }
 
 // isRejected reports whether the servers rejected the token, as opposed to being unable to check it.
@@ -36,6 +40,20 @@ func (r *reconciler) verify(ctx context.Context, secret *corev1.Secret) (verific
 	if err := r.Keeper.Check(secret); err != nil {
 		return verification{}, err
 	}
+	result, err := r.verifySecret(ctx, secret)
+	unusable := cmp.Or(refusal.In(err), result.refused)
+	if unusable == nil || result.fromHistory {
+		return result, err
+	}
+	kept, usable, keptErr := r.fallBack(ctx, cmp.Or(result.secret, secret), result.token, unusable)
+	if usable || keptErr != nil {
+		return kept, keptErr
+	}
+	return result, err
+}
+
+// verifySecret verifies the token in a Secret, and first restores a token that cluster-api-k3s has replaced.
+func (r *reconciler) verifySecret(ctx context.Context, secret *corev1.Secret) (verification, error) {
 	result, err := r.verifyInterpretations(ctx, secret)
 	if err != nil {
 		return verification{}, err

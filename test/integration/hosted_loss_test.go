@@ -84,9 +84,10 @@ func TestHosted_RepairsLostSecretsWithoutARestart(t *testing.T) {
 
 	h.rotateCAs()
 	repairs(cas...)
+	repairs(append([]string{caCopy}, cas...)...)
 
 	// No copy of this CA is left, but the servers have it in their datastore.
-	h.lose("-cca", "-hosted-seed")
+	h.lose("-cca", "-hosted-seed", caCopy)
 	h.awaitReason(controlplanev1.CertificatesAvailableCondition, controlplanev1.CertificatesLostReason)
 	assert.Empty(t, h.restartsDuring(func() { h.stepFor(3, h.step) }))
 	assert.NotContains(t, h.allSecrets(), h.name+"-cca")

@@ -1,6 +1,7 @@
 package integration
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -25,11 +26,16 @@ var losses = [][]string{
 	{"-proxy"},
 	{"-sa"},
 	{"-ca", "-cca", "-etcd", "-etcd-peer", "-proxy", "-sa"},
+	{caCopy, "-ca"},
+	{caCopy, "-cca"},
+	{caCopy, "-ca", "-cca", "-etcd", "-etcd-peer", "-proxy", "-sa"},
 	{"-token"},
-	{"-token", "-ca", "-cca", "-etcd", "-etcd-peer", "-proxy", "-sa"},
+	{caCopy, "-token", "-ca", "-cca", "-etcd", "-etcd-peer", "-proxy", "-sa"},
 	{"-token", bootstrapData},
-	{"-token", "-ca", "-etcd", "-etcd-peer", "-proxy", "-sa"},
+	{caCopy, "-token", "-ca", "-etcd", "-etcd-peer", "-proxy", "-sa"},
 }
+
+const caCopy = "-ca-copy"
 
 // bootstrapData stands for the bootstrap data of all machines.
 const bootstrapData = "bootstrap data"
@@ -46,7 +52,10 @@ func putsBackWhatIsLost(s *fixture) {
 
 	for _, suffixes := range losses {
 		s.Logf("lost: %s", strings.Join(suffixes, " "))
+		// The operator would restore the copy before the other Secrets are deleted.
+		s.pause(true)
 		s.lose(suffixes)
+		s.pause(false)
 		s.awaitAgain(1, 1)
 	}
 
@@ -72,7 +81,7 @@ func putsBackWhatIsLost(s *fixture) {
 		return s.env.Client.Get(background, client.ObjectKey{Namespace: s.name, Name: s.name + "-snapshot-tokens"}, &corev1.Secret{})
 	})
 	s.pause(true)
-	s.lose([]string{"-token", "-snapshot-tokens", "-cca"})
+	s.lose([]string{"-token", "-snapshot-tokens", "-cca", caCopy})
 	s.pause(false)
 	s.awaitReason(controlplanev1.CertificatesAvailableCondition, controlplanev1.CertificatesLostReason)
 	s.scale(3)
@@ -94,7 +103,7 @@ func (s *fixture) awaitAgain(servers, workers int) {
 		if found := s.readSecrets(); len(found) != len(s.secrets) {
 			return fmt.Errorf("%d Secrets of %d", len(found), len(s.secrets))
 		}
-		return s.settled(servers, workers)
+		return errors.Join(s.env.Client.Get(background, client.ObjectKey{Namespace: s.name, Name: s.name + caCopy}, &corev1.Secret{}), s.settled(servers, workers))
 	})
 	s.requireSecretsKept()
 }

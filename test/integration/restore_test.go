@@ -1,6 +1,7 @@
 package integration
 
 import (
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"strings"
@@ -274,6 +275,17 @@ func withholdsAnOlderToken(s *fixture) {
 
 	s.setToken(old)
 	s.awaitReason(controlplanev1.TokenAvailableCondition, controlplanev1.TokenDriftedReason)
+	s.addWorker(s.name + "-w1")
+	s.awaitJoinedWithPreviousKeys(s.name + "-w1")
+
+	// Without the history, only the rejected token is left.
+	s.lose([]string{"-snapshot-tokens"})
+	s.await("the withdrawal of the history's token", func() {}, func() error {
+		if conditions.IsTrue(s.controlPlane(), clusterv1.AvailableCondition) {
+			return errors.New("the control plane is available")
+		}
+		return nil
+	})
 	s.scale(5)
 	s.addWorker(s.name + "-w2")
 	s.await("the worker's TokenAvailable condition", func() {}, func() error {
@@ -284,10 +296,10 @@ func withholdsAnOlderToken(s *fixture) {
 		}
 		return nil
 	})
-	require.Len(s, list(s, &clusterv1.MachineList{}).Items, 5, "three servers and two workers: no server is created")
+	require.Len(s, list(s, &clusterv1.MachineList{}).Items, 6, "three servers and three workers: no server is created")
 
 	s.setToken(rotated)
-	s.awaitSettled(5, 2)
+	s.awaitSettled(5, 3)
 	_, refused := s.servers.history()
 	require.Empty(s, refused)
 }

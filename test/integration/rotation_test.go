@@ -14,7 +14,6 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/test/envtest/authority"
 )
@@ -114,6 +113,21 @@ var caFiles = map[string]string{
 	"-ca": "server-ca", "-cca": "client-ca", "-etcd": "etcd/server-ca", "-etcd-peer": "etcd/peer-ca", "-proxy": "request-header-ca",
 }
 
+// awaitJoinedWithPreviousKeys waits until a Machine has joined and the control plane is available, although a Secret is wrong.
+func (s *fixture) awaitJoinedWithPreviousKeys(machine string) {
+	s.Helper()
+	s.await("the join of Machine "+machine, func() {}, func() error { return s.joinedWithPreviousKeys(machine) })
+}
+
+func (s *fixture) joinedWithPreviousKeys(name string) error {
+	machine := &clusterv1.Machine{ObjectMeta: s.metaOf(name)}
+	s.env.Refresh(s, machine)
+	if !machine.Status.NodeRef.IsDefined() || !conditions.IsTrue(s.controlPlane(), clusterv1.AvailableCondition) {
+		return fmt.Errorf("the Machine is %s, and Available says: %s", machine.Status.Phase, conditions.GetMessage(s.controlPlane(), clusterv1.AvailableCondition))
+	}
+	return nil
+}
+
 // usesOnlyTheServersCAs changes the CAs in the Secrets: by mistake, and after a rotation.
 func usesOnlyTheServersCAs(s *fixture) {
 	s.Helper()
@@ -130,22 +144,11 @@ func usesOnlyTheServersCAs(s *fixture) {
 	s.setCA("-ca", rotated["-ca"].Cert, rotated["-ca"].Key)
 	s.awaitReason(controlplanev1.CertificatesAvailableCondition, controlplanev1.CertificatesMismatchReason)
 	s.addWorker(s.name + "-w1")
-	s.await("a word from the worker", func() {}, func() error {
-		config := &bootstrapv1.KThreesConfig{ObjectMeta: s.metaOf(s.name + "-w1")}
-		s.env.Refresh(s, config)
-		// The token was verified by servers with another CA.
-		if got := conditions.GetReason(config, bootstrapv1.TokenAvailableCondition); got != controlplanev1.TokenUnverifiedReason {
-			return fmt.Errorf("the reason is %q", got)
-		}
-		return nil
-	})
-	worker := &clusterv1.Machine{ObjectMeta: s.metaOf(s.name + "-w1")}
-	s.env.Refresh(s, worker)
-	require.Nil(s, worker.Spec.Bootstrap.DataSecretName)
+	s.awaitJoinedWithPreviousKeys(s.name + "-w1")
 	s.env.Refresh(s, kubeconfig)
 	require.Equal(s, before, kubeconfig.Data)
 
-	// A lost Secret is restored from a server.
+	// The way out that the message gives.
 	s.lose([]string{"-ca"})
 	s.awaitAgain(1, 2)
 

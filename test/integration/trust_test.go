@@ -4,13 +4,11 @@ import (
 	"bytes"
 	"encoding/pem"
 	"fmt"
-	"strings"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -118,15 +116,7 @@ func TestServerCA_InDifferentBytesIsGivenToNoMachine(t *testing.T) {
 	o.setCA("-ca", changed, own.Key)
 	o.addWorker(o.name + "-w")
 	o.awaitCondition(controlplanev1.CertificatesAvailableCondition, controlplanev1.CertificatesMismatchReason)
-	o.await("the worker's refusal", o.step, func() error {
-		worker := &clusterv1.Machine{ObjectMeta: o.metaOf(o.name + "-w")}
-		o.env.Refresh(t, worker)
-		require.Nil(t, worker.Spec.Bootstrap.DataSecretName)
-		if message := conditions.GetMessage(worker, clusterv1.MachineBootstrapConfigReadyCondition); !strings.Contains(message, "verify the token") {
-			return fmt.Errorf("the message is %q", message)
-		}
-		return nil
-	})
+	o.await("the join with the previous CA", o.step, func() error { return o.joinedWithPreviousKeys(o.name + "-w") })
 	o.setCA("-ca", own.Cert, own.Key)
 	o.await("the worker", o.step, func() error { return o.settled(1, 1) })
 	o.requireSecretsKept()

@@ -3039,6 +3039,16 @@ spec:
                       rule: '!has(self.inPlace) || has(self.type) && self.type ==
                         ''InPlace'''
                 type: object
+              suppliedSecrets:
+                items:
+                  enum:
+                  - Token
+                  - CertificateAuthorities
+                  type: string
+                maxItems: 2
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: set
               version:
                 maxLength: 64
                 minLength: 1
@@ -6280,6 +6290,21 @@ spec:
                       rule: '!has(self.inPlace) || has(self.type) && self.type ==
                         ''InPlace'''
                 type: object
+              suppliedSecrets:
+                description: |-
+                  suppliedSecrets lists the keys whose Secrets you supply, for example with cert-manager or External Secrets. The operator waits
+                  for those Secrets, and never generates them.
+                items:
+                  description: SuppliedSecret identifies keys that the user supplies
+                    instead of the operator.
+                  enum:
+                  - Token
+                  - CertificateAuthorities
+                  type: string
+                maxItems: 2
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: set
               version:
                 description: |-
                   version is the K3s version of the servers, for example v1.36.5+k3s1. Upgrades cannot skip a minor version, counted from the

@@ -2525,6 +2525,16 @@ spec:
                               rule: '!has(self.inPlace) || has(self.type) && self.type
                                 == ''InPlace'''
                         type: object
+                      suppliedSecrets:
+                        items:
+                          enum:
+                          - Token
+                          - CertificateAuthorities
+                          type: string
+                        maxItems: 2
+                        minItems: 1
+                        type: array
+                        x-kubernetes-list-type: set
                     type: object
                     x-kubernetes-validations:
                     - message: nodeName must be unique per machine; omit it, or use
@@ -5294,6 +5304,21 @@ spec:
                               rule: '!has(self.inPlace) || has(self.type) && self.type
                                 == ''InPlace'''
                         type: object
+                      suppliedSecrets:
+                        description: |-
+                          suppliedSecrets lists the keys whose Secrets you supply, for example with cert-manager or External Secrets. The operator waits
+                          for those Secrets, and never generates them.
+                        items:
+                          description: SuppliedSecret identifies keys that the user
+                            supplies instead of the operator.
+                          enum:
+                          - Token
+                          - CertificateAuthorities
+                          type: string
+                        maxItems: 2
+                        minItems: 1
+                        type: array
+                        x-kubernetes-list-type: set
                     type: object
                     x-kubernetes-validations:
                     - message: nodeName must be unique per machine; omit it, or use

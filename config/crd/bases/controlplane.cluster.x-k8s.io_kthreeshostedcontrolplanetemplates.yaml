@@ -1565,6 +1565,21 @@ spec:
                             minLength: 1
                             type: string
                         type: object
+                      suppliedSecrets:
+                        description: |-
+                          suppliedSecrets lists the keys whose Secrets you supply, for example with cert-manager or External Secrets. The operator waits
+                          for those Secrets, and never generates them.
+                        items:
+                          description: SuppliedSecret identifies keys that the user
+                            supplies instead of the operator.
+                          enum:
+                          - Token
+                          - CertificateAuthorities
+                          type: string
+                        maxItems: 2
+                        minItems: 1
+                        type: array
+                        x-kubernetes-list-type: set
                     type: object
                     x-kubernetes-validations:
                     - fieldPath: .storage

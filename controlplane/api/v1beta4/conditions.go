@@ -127,6 +127,10 @@ const (
 	// find the token.
 	TokenLostReason = "TokenLost"
 
+	// WaitingForSuppliedSecretReason means that a Secret that spec.suppliedSecrets declares does not exist. It is also a reason of
+	// CertificatesAvailable.
+	WaitingForSuppliedSecretReason = "WaitingForSuppliedSecret" //nolint:gosec // the name of a reason
+
 	// TokenDriftedReason means that the servers reject the token in the Secret.
 	TokenDriftedReason = "TokenDrifted"
 

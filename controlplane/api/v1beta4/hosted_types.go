@@ -51,6 +51,14 @@ type HostedSettings struct {
 	// +kubebuilder:validation:MaxProperties=32
 	NodeSelector map[string]string `json:"nodeSelector,omitempty"`
 
+	// suppliedSecrets lists the keys whose Secrets you supply, for example with cert-manager or External Secrets. The operator waits
+	// for those Secrets, and never generates them.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MinItems=1
+	// +kubebuilder:validation:MaxItems=2
+	SuppliedSecrets []SuppliedSecret `json:"suppliedSecrets,omitempty"`
+
 	// rollout schedules restarts and CA rotations.
 	// +optional
 	Rollout HostedRolloutSpec `json:"rollout,omitempty,omitzero"`

@@ -38,6 +38,14 @@ type KThreesControlPlaneTemplateResourceSpec struct {
 	// +optional
 	KThreesConfigSpec bootstrapv1.KThreesConfigSpec `json:"kthreesConfigSpec,omitempty,omitzero"`
 
+	// suppliedSecrets lists the keys whose Secrets you supply, for example with cert-manager or External Secrets. The operator waits
+	// for those Secrets, and never generates them.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MinItems=1
+	// +kubebuilder:validation:MaxItems=2
+	SuppliedSecrets []SuppliedSecret `json:"suppliedSecrets,omitempty"`
+
 	// rollout controls when and how Machines are replaced.
 	// +optional
 	Rollout RolloutSpec `json:"rollout,omitempty,omitzero"`

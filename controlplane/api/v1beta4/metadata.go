@@ -38,7 +38,8 @@ const (
 
 	// TokenVerifiedAnnotation on the join token Secret means that the token can be given to new machines. It is set once the
 	// servers have accepted the token, or immediately if no server exists yet. Its value is a signature of the token, computed with
-	// the server CA's private key, so it becomes invalid if the token or that key changes.
+	// the server CA's private key, so it becomes invalid if that key changes. If the Secret is overwritten, it keeps signing the previous
+	// token in the Secret <cluster>-snapshot-tokens until the servers accept the new token.
 	TokenVerifiedAnnotation = "controlplane.cluster.x-k8s.io/k3s-token-verified"
 
 	// TokenCAHashAnnotation on the join token Secret records the hash of the server CA at the time the servers accepted the token.
@@ -49,6 +50,10 @@ const (
 	// format (K10...) embeds a hash of the server CA, which no longer matches once that CA is rotated. The annotation is a
 	// comma-separated list of hashes that matched before, and the operator keeps accepting a token with one of them.
 	TokenMatchedCAHashesAnnotation = "controlplane.cluster.x-k8s.io/k3s-token-matched-ca-hashes" //nolint:gosec // the name of an annotation
+
+	// CopyInUseAnnotation on the Secret <cluster>-ca-copy means that the cluster uses the CAs in that copy, because a CA Secret is
+	// missing, is invalid, or has keys that no server has confirmed.
+	CopyInUseAnnotation = "controlplane.cluster.x-k8s.io/k3s-copy-in-use"
 
 	// AllowInitAnnotation allows the operator to initialize a new, empty cluster after all servers were lost. Users set it to
 	// "true" on the KThreesControlPlane. The operator removes it after use, or if the existing cluster's API server becomes

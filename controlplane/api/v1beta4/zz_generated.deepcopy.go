@@ -128,6 +128,11 @@ func (in *HostedSettings) DeepCopyInto(out *HostedSettings) {
 			(*out)[key] = val
 		}
 	}
+	if in.SuppliedSecrets != nil {
+		in, out := &in.SuppliedSecrets, &out.SuppliedSecrets
+		*out = make([]SuppliedSecret, len(*in))
+		copy(*out, *in)
+	}
 	in.Rollout.DeepCopyInto(&out.Rollout)
 }
 
@@ -334,6 +339,11 @@ func (in *KThreesControlPlaneSpec) DeepCopyInto(out *KThreesControlPlaneSpec) {
 	}
 	in.MachineTemplate.DeepCopyInto(&out.MachineTemplate)
 	in.KThreesConfigSpec.DeepCopyInto(&out.KThreesConfigSpec)
+	if in.SuppliedSecrets != nil {
+		in, out := &in.SuppliedSecrets, &out.SuppliedSecrets
+		*out = make([]SuppliedSecret, len(*in))
+		copy(*out, *in)
+	}
 	in.Rollout.DeepCopyInto(&out.Rollout)
 	in.Remediation.DeepCopyInto(&out.Remediation)
 	out.MachineNaming = in.MachineNaming
@@ -505,6 +515,11 @@ func (in *KThreesControlPlaneTemplateResourceSpec) DeepCopyInto(out *KThreesCont
 	*out = *in
 	in.MachineTemplate.DeepCopyInto(&out.MachineTemplate)
 	in.KThreesConfigSpec.DeepCopyInto(&out.KThreesConfigSpec)
+	if in.SuppliedSecrets != nil {
+		in, out := &in.SuppliedSecrets, &out.SuppliedSecrets
+		*out = make([]SuppliedSecret, len(*in))
+		copy(*out, *in)
+	}
 	in.Rollout.DeepCopyInto(&out.Rollout)
 	in.Remediation.DeepCopyInto(&out.Remediation)
 	out.MachineNaming = in.MachineNaming

@@ -23,6 +23,8 @@ func (in *Input) CertificatesInput() certs.Input {
 		FormerInUse:  len(in.Record.FormerCAs) > 0,
 		Unverifiable: in.OnlySecretsLeft,
 		Verify:       in.Memory.verifications.Verify(in.Cluster.UID, in.Now, in.verifyCertificates),
+		KeepsCopy:    true,
+		VerifyCopy:   in.Memory.copyVerifications.Verify(in.Cluster.UID, in.Now, in.verifyCertificates),
 	}
 	if in.CACopies != nil {
 		input.Recover = in.CACopies

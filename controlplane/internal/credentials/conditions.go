@@ -59,7 +59,8 @@ func (r *Report) Conditions() []metav1.Condition {
 // Warns reports whether one of [Report.Conditions] deserves a warning event. Some do although they are true, such as the one for
 // certificates that expire soon, which is otherwise easy to miss.
 func Warns(c metav1.Condition) bool {
-	return c.Status == metav1.ConditionFalse || c.Reason == controlplanev1.CertificatesExpireSoonReason ||
+	failed := c.Status == metav1.ConditionFalse && c.Reason != controlplanev1.WaitingForSuppliedSecretReason
+	return failed || c.Reason == controlplanev1.CertificatesExpireSoonReason ||
 		c.Reason == controlplanev1.MachineCertificatesExpireSoonReason || c.Reason == controlplanev1.TokenRotationRefusedReason
 }
 

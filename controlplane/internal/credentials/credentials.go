@@ -5,6 +5,7 @@ package credentials
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -41,6 +42,9 @@ type Input struct {
 	// cluster has no Machines, and Record has no CA fingerprints. The CA Secrets are then used without verification, because
 	// there is nothing to compare them with.
 	OnlySecretsLeft bool
+
+	// RestoreRequested is true if a snapshot restore is pending. Its checks must see the token in the token Secret.
+	RestoreRequested bool
 
 	// NeedsNewServer is true if all servers are deleted, but a new server could bring the cluster's data back. While the cluster is
 	// unreachable, the token is then used without a check, because no server could ever perform one.
@@ -82,7 +86,7 @@ type Result struct {
 	// TokenSecrets holds the stored tokens, including those that are not safe to give to machines.
 	TokenSecrets rotation.Secrets
 
-	// Certificates holds the cluster's CAs. It is nil if they are missing, invalid or unverified, or could not be read.
+	// Certificates holds the cluster's CAs. It is nil if they are missing, invalid or unverified and have no usable copy, or could not be read.
 	// CertificatesErr then gives the cause.
 	Certificates    *certs.Set
 	CertificatesErr error
@@ -98,6 +102,7 @@ func Reconcile(ctx context.Context, in Input) (Result, error) {
 	var r Result
 	r.Certificates, r.CertificatesErr = certs.Reconcile(ctx, in.CertificatesInput())
 	in.ReconcileToken(ctx, &r)
+	in.keepFirstToken(ctx, &r)
 	backupmetrics.Update(in.EffectiveOwner().Object, in.Cluster.Name, r.Token, r.Certificates)
 	r.KubeconfigErr = in.reconcileKubeconfig(ctx, r.Certificates)
 	var expiryErr error
@@ -119,8 +124,22 @@ func (r *Result) Refusals() []*refusal.Error {
 
 // Rotating reports whether the token is withheld only because a token rotation is in progress.
 func (r *Result) Rotating() bool {
-	refused := refusal.In(r.TokenErr)
-	return refused != nil && refused.Reason == controlplanev1.TokenRotatingReason
+	return hasReason(r.TokenErr, controlplanev1.TokenRotatingReason)
+}
+
+// TokenSecretUsable reports whether Token is the token in the token Secret, and not the history's replacement for it.
+func (r *Result) TokenSecretUsable() bool {
+	return r.Token != nil && !hasReason(r.TokenErr, controlplanev1.TokenDriftedReason, controlplanev1.TokenUnverifiedReason, controlplanev1.TokenInvalidReason)
+}
+
+// caSecretsUsable reports whether Certificates holds the CAs in the CA Secrets, and not those in the copy.
+func (r *Result) caSecretsUsable() bool {
+	return r.Certificates != nil && !r.Certificates.FromCopy()
+}
+
+func hasReason(err error, reasons ...string) bool {
+	refused := refusal.In(err)
+	return refused != nil && slices.Contains(reasons, refused.Reason)
 }
 
 // transient returns err if an immediate retry may fix it. It returns nil for a [*refusal.Error], which is reported in a condition

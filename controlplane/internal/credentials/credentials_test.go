@@ -59,6 +59,7 @@ func TestReconcile_ReportsALostTokenAndGeneratesNoNewOne(t *testing.T) {
 	serverCA, _ := f.initialize(t, initialization.Served).Certificates.Pair(certs.ServerCA)
 	f.serve(t, serverCA.Cert, serverCA.Key, http.NotFound)
 	f.deleteSecret(t, "c1-token")
+	f.deleteSecret(t, "c1-snapshot-tokens")
 
 	f.writes = nil
 	result := f.reconcile(t)

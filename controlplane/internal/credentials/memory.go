@@ -18,9 +18,10 @@ import (
 // Memory caches one cluster's verification results and supervisor client, so that an idle reconcile generates no key and
 // parses no certificate. The zero value is ready to use. It is not safe for concurrent use.
 type Memory struct {
-	tokenChecks   token.Checks
-	verifications certs.Verifications
-	parsed        certs.Cache
+	tokenChecks       token.Checks
+	verifications     certs.Verifications
+	copyVerifications certs.Verifications
+	parsed            certs.Cache
 
 	supervisor *k3s.Supervisor
 	// identity is a hash of the endpoint and the CAs that the cached supervisor client uses, in order to detect when they change.

@@ -73,7 +73,7 @@ func (r *Recovery) Update(ctx context.Context, result *Result) error {
 	if r.Record.ClusterUID == "" || len(r.Record.Certificates) == 0 {
 		return nil
 	}
-	_, err := r.write(ctx, r.Keeper.Client, verified{token: result.Token != nil || result.Rotating(), cas: result.Certificates != nil})
+	_, err := r.write(ctx, r.Keeper.Client, verified{token: result.TokenSecretUsable() || result.Rotating(), cas: result.caSecretsUsable()})
 	if apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) {
 		// The cache is stale, and its update starts the next reconcile.
 		return nil
@@ -181,6 +181,8 @@ func (r *Recovery) copies(ctx context.Context, reader client.Reader, previous []
 		replaces[name] = v.cas
 	}
 	delete(replaces, certs.KubeconfigSecretName(cluster))
+	// The CA Secrets may have been overwritten before they were first copied here.
+	replaces[certs.CopySecretName(cluster)] = v.cas
 
 	list := secretList{APIVersion: "v1", Kind: "List"}
 	for _, name := range slices.Sorted(maps.Keys(replaces)) {

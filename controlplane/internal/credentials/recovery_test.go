@@ -52,7 +52,7 @@ func (f *fixture) copies(t *testing.T, r *Recovery) map[string]map[string][]byte
 func TestRecoveryUpdate_CopiesTheKeysAndSettingsOnce(t *testing.T) {
 	f, r, result := withBucket(t)
 	copies := f.copies(t, r)
-	assert.Len(t, copies, 9, "the token, its history and seven key pairs")
+	assert.Len(t, copies, 10, "the token, its history, seven key pairs and their copy")
 	for name, data := range copies {
 		assert.True(t, assert.ObjectsAreEqual(f.secret(t, name).Data, data), name)
 	}

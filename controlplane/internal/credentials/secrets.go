@@ -8,5 +8,6 @@ import (
 
 // SecretNames returns the names of all Secrets that a control plane controls.
 func SecretNames(cluster string) []string {
-	return append(certs.SecretNames(cluster), token.SecretName(cluster), token.SnapshotSecretName(cluster), clustersecret.RecordsSecretName(cluster))
+	return append(certs.SecretNames(cluster), certs.CopySecretName(cluster),
+		token.SecretName(cluster), token.SnapshotSecretName(cluster), clustersecret.RecordsSecretName(cluster))
 }

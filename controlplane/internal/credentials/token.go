@@ -54,10 +54,20 @@ func (in *Input) ReconcileToken(ctx context.Context, r *Result) {
 	}
 }
 
+// keepFirstToken adds a new cluster's token to the history before the first server gets it, because a tool can overwrite the token
+// Secret at any time.
+func (in *Input) keepFirstToken(ctx context.Context, r *Result) {
+	isNew := in.Phase == initialization.NotStarted || in.Phase == initialization.Starting
+	if r.Token != nil && isNew {
+		r.TokenErr = cmp.Or(r.TokenErr, token.KeepForSnapshots(ctx, in.Keeper, r.Token))
+	}
+}
+
 func (in *Input) tokenInput(set *certs.Set) token.Input {
 	input := token.Input{
 		Keeper:       in.Keeper,
 		Unverifiable: in.Phase == initialization.Restoring,
+		FallsBack:    !in.RestoreRequested,
 		Checks:       &in.Memory.tokenChecks,
 		Copies:       in.tokenCandidates,
 		Recover:      func(ctx context.Context) (*token.Token, error) { return in.recoverToken(ctx, set) },

@@ -24,7 +24,7 @@ var errUnreachable = errors.New("no server is ready, or the last request to the 
 
 func (r *Reconciler) owner(s *scope) clustersecret.Owner {
 	return clustersecret.Owner{
-		Object: s.controlPlane, Kind: kind,
+		Object: s.controlPlane, Kind: kind, Supplied: s.spec().SuppliedSecrets,
 		ReadState: func(ctx context.Context, _ client.Reader, _ client.ObjectKey) (clustersecret.OwnerState, error) {
 			live, err := r.readLive(ctx, s)
 			if err != nil {
