@@ -34,6 +34,7 @@ func TestReal(t *testing.T) {
 	t.Run("own-host", s.testOwnHost)
 	t.Run("settings", s.testSettings)
 	t.Run("keys", s.testKeyRecovery)
+	t.Run("supplied", s.testSuppliedKeys)
 	t.Run("datastore", s.testDatastores)
 	t.Run("takeover", s.testTakeover)
 	t.Run("restore-encryption", s.testRestoreAcrossEncryption)
