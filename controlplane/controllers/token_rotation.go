@@ -48,7 +48,8 @@ func (s *scope) rotationRequest() rotation.Request {
 	return rotation.Request{
 		Now: s.now, Enabled: s.rotation.enabled, After: s.ControlPlane.Spec.Rollout.RotateTokensAfter.Time,
 		Cluster: s.Cluster.Name, ClusterCreatedAt: s.firstTime().Time, Unsupported: s.rotation.unsupported,
-		Record: s.rotation.record, Secrets: &s.credentials.TokenSecrets,
+		Declared: slices.Contains(s.ControlPlane.Spec.SuppliedSecrets, controlplanev1.SuppliedToken),
+		Record:   s.rotation.record, Secrets: &s.credentials.TokenSecrets,
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -67,6 +68,16 @@ func inUse(copied *corev1.Secret) bool {
 	return copied != nil && copied.Annotations[controlplanev1.CopyInUseAnnotation] != ""
 }
 
+// CheckCopyUnused returns a [*refusal.Error] with reason CertificatesMismatch while the cluster uses the copy instead of its CA Secrets.
+func CheckCopyUnused(ctx context.Context, reader client.Reader, cluster client.ObjectKey) error {
+	copied, err := readCopy(ctx, cluster, reader)
+	if inUse(copied) {
+		return refusal.New(controlplanev1.CertificatesMismatchReason,
+			"A CA Secret is missing or does not have the servers' keys, so the cluster uses Secret %s. Follow the control plane's CertificatesAvailable condition", copied.Name)
+	}
+	return err
+}
+
 // copyKeeper returns a Keeper whose writes set or remove [controlplanev1.CopyInUseAnnotation].
 func (r *reconciler) copyKeeper(used bool) *clustersecret.Keeper {
 	keeper := r.Keeper
@@ -99,7 +110,12 @@ func (r *reconciler) updateCopy(ctx context.Context, secrets map[Purpose]*corev1
 		return err
 	}
 	if !maps.EqualFunc(copied.Data, data, bytes.Equal) {
-		if copied, err = keeper.Replace(ctx, copied, data); err != nil {
+		copied, err = keeper.Replace(ctx, copied, data)
+		if apierrors.IsConflict(err) && r.Initialized {
+			// The cache is stale, and its update starts the next reconcile.
+			return nil
+		}
+		if err != nil {
 			return err
 		}
 	}
@@ -152,7 +168,7 @@ func (r *reconciler) fallBack(ctx context.Context, secrets map[Purpose]*corev1.S
 		return nil, refused
 	}
 	set.fromCopy = true
-	return set, r.copyRefusal(refused, differing(secrets, secretsIn(copied)))
+	return set, r.copyRefusal(refused, set, differing(secrets, secretsIn(copied)))
 }
 
 // differing returns the key pairs whose Secret is missing or has different data than the copy.
@@ -162,7 +178,10 @@ func differing(secrets, copies map[Purpose]*corev1.Secret) []Purpose {
 	})
 }
 
-func (r *reconciler) copyRefusal(refused *refusal.Error, changed []Purpose) *refusal.Error {
+func (r *reconciler) copyRefusal(refused *refusal.Error, used *Set, changed []Purpose) *refusal.Error {
+	if onlyRootIsInvalid := len(changed) == 0; onlyRootIsInvalid {
+		return refused
+	}
 	cause := refused.Message
 	switch refused.Reason {
 	case controlplanev1.CertificatesMismatchReason:
@@ -174,10 +193,10 @@ func (r *reconciler) copyRefusal(refused *refusal.Error, changed []Purpose) *ref
 	if r.Supplies(controlplanev1.SuppliedCertificateAuthorities) {
 		wayOut = "supply the previous content again"
 	}
-	return refusal.New(refused.Reason, "%s. The cluster keeps using its previous keys from Secret %s, but backups and CA rotations are blocked. "+
+	return refusal.New(refused.Reason, "%s. The cluster keeps using its previous keys from Secret %s until they expire on %s, but backups and CA rotations are blocked. "+
 		"To keep those keys, %s. To switch to different keys, rotate the CAs manually. "+
 		"See https://github.com/capk3s/capk3s/blob/main/docs/certificates.md#secrets-that-differ-from-the-servers",
-		cause, CopySecretName(r.Cluster.Name), wayOut).RetryIn(recoveryRetry)
+		cause, CopySecretName(r.Cluster.Name), used.firstExpiry().UTC().Format(time.DateOnly), wayOut).RetryIn(recoveryRetry)
 }
 
 // restoreFromCopy creates the missing Secrets from the copy, and reports false if there is no usable copy.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -65,7 +66,8 @@ func TestReconcile_UsesTheCopyWhileASecretIsOverwritten(t *testing.T) {
 			f.answer = tc.answer
 
 			set, err := f.reconcile()
-			requireReason(t, err, reason, "Secret c-ca", "c-ca-copy", "delete them")
+			requireReason(t, err, reason, "Secret c-ca", "c-ca-copy", "delete them", "expire on "+BundleExpiry(before.ServerCABundle()).UTC().Format(time.DateOnly))
+			requireReason(t, CheckCopyUnused(t.Context(), env.Client, client.ObjectKeyFromObject(f.Cluster)), controlplanev1.CertificatesMismatchReason)
 			require.NotNil(t, set)
 			assert.True(t, set.FromCopy())
 			assert.Equal(t, before.Fingerprints(), set.Fingerprints())

@@ -3,6 +3,7 @@ package certs
 import (
 	"context"
 	"crypto/x509"
+	"maps"
 	"slices"
 	"time"
 
@@ -30,6 +31,11 @@ func (s *Set) Expiring(before time.Time) map[Purpose]time.Time {
 }
 
 // expiries returns the [BundleExpiry] of each key pair.
+// firstExpiry returns the earliest expiry of the CAs.
+func (s *Set) firstExpiry() time.Time {
+	return slices.MinFunc(slices.DeleteFunc(slices.Collect(maps.Values(s.expiries())), time.Time.IsZero), time.Time.Compare)
+}
+
 func (s *Set) expiries() map[Purpose]time.Time {
 	if s.summary != nil {
 		return s.summary.expiries

@@ -16,7 +16,8 @@ const suppliedRetry = 10 * time.Second
 
 // Supplies reports whether the control plane's spec.suppliedSecrets declares that the user supplies these keys.
 func (k *Keeper) Supplies(keys controlplanev1.SuppliedSecret) bool {
-	return slices.Contains(k.EffectiveOwner().Supplied, keys)
+	hasOwner := k.Owner.Object != nil || k.ControlPlane != nil
+	return hasOwner && slices.Contains(k.EffectiveOwner().Supplied, keys)
 }
 
 // AwaitSupplied returns the refusal for supplied keys that are missing. secrets names them, as in "Secrets prod-ca, prod-etcd".

@@ -20,7 +20,7 @@ func runningFixture(t *testing.T) (*fixture, *token.Token) {
 	generated, err := f.reconcile()
 	require.NoError(t, err)
 	require.NoError(t, token.KeepForSnapshots(t.Context(), f.Keeper, generated))
-	f.Initialized, f.FallsBack, f.accepted = true, true, generated
+	f.Initialized, f.accepted = true, generated
 	return f, generated
 }
 
@@ -32,24 +32,27 @@ func (f *fixture) overwrite(t *testing.T, value string) {
 
 func TestReconcile_UsesTheHistoryWhileTheSecretIsOverwritten(t *testing.T) {
 	t.Parallel()
-	for reason, tc := range map[string]struct {
-		late        string
-		unreachable bool
+	for name, tc := range map[string]struct {
+		late, reason          string
+		unreachable, starting bool
 	}{
-		controlplanev1.TokenDriftedReason:    {late: newToken},
-		controlplanev1.TokenUnverifiedReason: {late: newToken, unreachable: true},
-		controlplanev1.TokenInvalidReason:    {late: ""},
+		"the servers reject it":                     {late: newToken, reason: controlplanev1.TokenDriftedReason},
+		"the first server is starting":              {late: newToken, reason: controlplanev1.TokenDriftedReason, unreachable: true, starting: true},
+		"it is invalid":                             {reason: controlplanev1.TokenInvalidReason},
+		"it is invalid, and no server is reachable": {reason: controlplanev1.TokenInvalidReason, unreachable: true},
 	} {
-		t.Run(reason, func(t *testing.T) {
+		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			f, generated := runningFixture(t)
 			f.overwrite(t, tc.late)
-			if tc.unreachable {
+			if f.Starting = tc.starting; tc.unreachable {
 				f.accepted = nil
 			}
+			_, err := f.lookup()
+			require.NotNil(t, refusal.In(err), "the changed token can be that of a manual rotation")
 
 			used, err := f.reconcile()
-			f.requireReason(t, err, reason)
+			f.requireReason(t, err, tc.reason)
 			assert.Contains(t, err.Error(), "c-snapshot-tokens")
 			assert.Equal(t, generated, used)
 			used, err = f.lookup()
@@ -59,6 +62,14 @@ func TestReconcile_UsesTheHistoryWhileTheSecretIsOverwritten(t *testing.T) {
 
 			_, err = token.LookupForRestore(t.Context(), env.Client, client.ObjectKeyFromObject(f.Cluster), serverCA)
 			require.NotNil(t, refusal.In(err), "a restore may need the token that the user has just written")
+			_, err = token.LookupInSecret(t.Context(), env.Client, client.ObjectKeyFromObject(f.Cluster), serverCA)
+			require.NotNil(t, refusal.In(err), "a backup would have the wrong token")
+
+			f.accepted, f.Starting, f.Unverifiable = nil, false, true
+			used, err = f.reconcile()
+			f.requireReason(t, err, tc.reason)
+			assert.Equal(t, generated, used, "the successor of the last server")
+			f.Unverifiable = false
 
 			f.accepted = &token.Token{Server: newToken}
 			f.overwrite(t, newToken)
@@ -71,21 +82,41 @@ func TestReconcile_UsesTheHistoryWhileTheSecretIsOverwritten(t *testing.T) {
 
 func TestReconcile_WithholdsTheTokenOfTheHistory(t *testing.T) {
 	t.Parallel()
-	for name, change := range map[string]func(*fixture){
-		"the servers reject it too": func(f *fixture) { f.accepted = &token.Token{Server: oldToken} },
-		"a restore is requested":    func(f *fixture) { f.FallsBack = false },
+	for name, tc := range map[string]struct {
+		change func(*fixture)
+		reason string
+	}{
+		"the servers reject it too": {func(f *fixture) { f.accepted = &token.Token{Server: oldToken} }, controlplanev1.TokenDriftedReason},
+		"no server is reachable":    {func(f *fixture) { f.accepted = nil }, controlplanev1.TokenUnverifiedReason},
+		"a restore is requested":    {func(f *fixture) { f.Restoring = true }, controlplanev1.TokenDriftedReason},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			f, _ := runningFixture(t)
 			f.overwrite(t, newToken)
-			change(f)
+			tc.change(f)
 			used, err := f.reconcile()
-			f.requireReason(t, err, controlplanev1.TokenDriftedReason)
+			f.requireReason(t, err, tc.reason)
 			assert.Nil(t, used)
 			_, err = f.lookup()
 			f.requireReason(t, err, controlplanev1.TokenUnverifiedReason)
 		})
+	}
+}
+
+// The reason TokenUnverified would let the restore delete the servers.
+func TestReconcile_BlocksARestoreWithATokenThatTheServersRejected(t *testing.T) {
+	t.Parallel()
+	f, _ := runningFixture(t)
+	f.overwrite(t, newToken)
+	_, err := f.reconcile()
+	f.requireReason(t, err, controlplanev1.TokenDriftedReason)
+
+	f.accepted, f.Restoring = nil, true
+	for range 2 {
+		used, err := f.reconcile()
+		f.requireReason(t, err, controlplanev1.TokenDriftedReason)
+		assert.Nil(t, used)
 	}
 }
 
@@ -108,7 +139,11 @@ func TestReconcile_WaitsForASuppliedToken(t *testing.T) {
 	_, err = f.reconcile()
 	f.requireReason(t, err, controlplanev1.WaitingForSuppliedSecretReason)
 
-	f.copies = []token.Token{*used}
+	f.copies, f.accepted = []token.Token{*used}, nil
+	_, err = f.reconcile()
+	f.requireReason(t, err, controlplanev1.TokenUnverifiedReason)
+
+	f.accepted = used
 	_, err = f.reconcile()
 	require.NoError(t, err)
 	restored := f.read(t)

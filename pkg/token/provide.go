@@ -18,9 +18,13 @@ func (r *reconciler) createOrRestore(ctx context.Context) (*corev1.Secret, error
 	supplied := r.Supplies(controlplanev1.SuppliedToken)
 	if r.Initialized {
 		secret, err := r.restore(ctx, nil)
-		if refused := refusal.In(err); !supplied || refused == nil {
-			return secret, err
+		if refused := refusal.In(err); supplied && refused != nil && refused.Reason == controlplanev1.TokenLostReason {
+			// In a new management cluster, the tool has not written the Secret yet.
+			wait := r.AwaitSupplied(controlplanev1.SuppliedToken, "Secret "+r.name())
+			wait.Message += ". The operator has no copy of the token. " + r.manualRecovery()
+			return nil, wait
 		}
+		return secret, err
 	}
 	if supplied {
 		return nil, r.AwaitSupplied(controlplanev1.SuppliedToken, "Secret "+r.name())

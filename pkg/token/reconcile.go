@@ -36,9 +36,11 @@ type Input struct {
 	// maintains the Secret and marks its token as unverified.
 	Rotating bool
 
-	// FallsBack lets Machines join with the current token of the history while the token Secret is unusable; see [KeepForSnapshots].
-	// Do not set it before a snapshot restore, which uses the token in the Secret.
-	FallsBack bool
+	// Starting is true while the first server has not responded yet. It has the history's current token; see [KeepForSnapshots].
+	Starting bool
+
+	// Restoring is true if a snapshot restore is requested or running. The history's token then never replaces that in the Secret.
+	Restoring bool
 
 	// Secret is used instead of the cached token Secret if it is not nil. Set it after a write that the cache may not show yet.
 	Secret *Secret
@@ -76,8 +78,8 @@ type Input struct {
 // token that the servers have rejected.
 //
 // If the token is not usable, Reconcile returns a [*refusal.Error] that says why. An ownership conflict on the Secret leaves the
-// token usable, so Reconcile then returns both the token and an error with reason TokenContested. It also returns both if it uses the
-// history's token; see [Input.FallsBack].
+// token usable, so Reconcile then returns both the token and an error with reason TokenContested. It also returns both if the Secret was
+// overwritten, and Machines keep joining with the current token of the history.
 func Reconcile(ctx context.Context, in Input) (*Token, error) {
 	r := &reconciler{in}
 	if err := r.EffectiveOwner().CheckControlPlaneRef(r.Cluster); err != nil {

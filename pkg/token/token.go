@@ -76,23 +76,38 @@ func (Token) MarshalJSON() ([]byte, error) { return []byte(`"` + redacted + `"`)
 // apierrors.IsNotFound. It returns a [*refusal.Error] with reason TokenInvalid if the Secret has no usable token, and with
 // reason TokenUnverified if [Reconcile] has not verified the token with serverCA, or if a rotation is replacing the token.
 func Lookup(ctx context.Context, reader client.Reader, cluster client.ObjectKey, serverCA certs.KeyPair) (*Token, error) {
-	return lookup(ctx, reader, cluster, serverCA, false)
+	return lookup(ctx, reader, cluster, serverCA, forMachine)
+}
+
+// LookupInSecret is like [Lookup], but fails while the history's token replaces the token in the Secret. Use it to confirm that a
+// backup of the Secret has the right token.
+func LookupInSecret(ctx context.Context, reader client.Reader, cluster client.ObjectKey, serverCA certs.KeyPair) (*Token, error) {
+	return lookup(ctx, reader, cluster, serverCA, forBackup)
 }
 
 // LookupForRestore is like [Lookup], but for the server that restores a snapshot. Unlike Lookup, it succeeds during a token rotation,
 // because the restore pauses that rotation. The reader must bypass the cache, because the control plane may have just written the
 // snapshot's token to the Secret.
 func LookupForRestore(ctx context.Context, reader client.Reader, cluster client.ObjectKey, serverCA certs.KeyPair) (*Token, error) {
-	return lookup(ctx, reader, cluster, serverCA, true)
+	return lookup(ctx, reader, cluster, serverCA, forRestore)
 }
 
-func lookup(ctx context.Context, reader client.Reader, cluster client.ObjectKey, serverCA certs.KeyPair, restores bool) (*Token, error) {
+// use is the purpose of a lookup.
+type use int
+
+const (
+	forMachine use = iota
+	forBackup
+	forRestore
+)
+
+func lookup(ctx context.Context, reader client.Reader, cluster client.ObjectKey, serverCA certs.KeyPair, purpose use) (*Token, error) {
 	secret, interpretations, invalid := read(ctx, reader, cluster)
 	if secret == nil {
 		return nil, invalid
 	}
 	// A restore verifies the token during a rotation. If the previous servers come back, the rotation continues and invalidates it.
-	if !restores && clustersecret.IsMarked(secret) && parseNext(secret) != nil {
+	if purpose != forRestore && clustersecret.IsMarked(secret) && parseNext(secret) != nil {
 		return nil, refusal.New(controlplanev1.TokenUnverifiedReason,
 			"Waiting for the token rotation to finish. See the control plane's status.token.rotation")
 	}
@@ -105,9 +120,8 @@ func lookup(ctx context.Context, reader client.Reader, cluster client.ObjectKey,
 			}
 			return interpretations[signed].token(), nil
 		}
-		// A restore waits, because the user may have just written the snapshot's token to the Secret.
-		if !restores {
-			if kept, err := signedInHistory(ctx, reader, cluster, secret, serverCA); kept != nil || err != nil {
+		if purpose == forMachine {
+			if kept, err := lookUpReplacement(ctx, reader, cluster, secret, serverCA); kept != nil || err != nil {
 				return kept, err
 			}
 		}

@@ -1,7 +1,6 @@
 package token
 
 import (
-	"cmp"
 	"context"
 
 	corev1 "k8s.io/api/core/v1"
@@ -41,15 +40,15 @@ func (r *reconciler) verify(ctx context.Context, secret *corev1.Secret) (verific
 		return verification{}, err
 	}
 	result, err := r.verifySecret(ctx, secret)
-	unusable := cmp.Or(refusal.In(err), result.refused)
-	if unusable == nil || result.fromHistory {
+	if invalid := refusal.In(err); invalid != nil {
+		if kept, err := r.fallBack(ctx, verification{secret: secret, refused: invalid}); err != nil || kept.fromHistory {
+			return kept, err
+		}
+	}
+	if err != nil || result.fromHistory {
 		return result, err
 	}
-	kept, usable, keptErr := r.fallBack(ctx, cmp.Or(result.secret, secret), result.token, unusable)
-	if usable || keptErr != nil {
-		return kept, keptErr
-	}
-	return result, err
+	return r.fallBack(ctx, result)
 }
 
 // verifySecret verifies the token in a Secret, and first restores a token that cluster-api-k3s has replaced.

@@ -38,8 +38,8 @@ const (
 
 	// TokenVerifiedAnnotation on the join token Secret means that the token can be given to new machines. It is set once the
 	// servers have accepted the token, or immediately if no server exists yet. Its value is a signature of the token, computed with
-	// the server CA's private key, so it becomes invalid if that key changes. If the Secret is overwritten, it keeps signing the previous
-	// token in the Secret <cluster>-snapshot-tokens until the servers accept the new token.
+	// the server CA's private key, so it becomes invalid if the token or that key changes. While the servers reject an overwritten token, it signs that
+	// data together with the previous token in the Secret <cluster>-snapshot-tokens, which new machines then get.
 	TokenVerifiedAnnotation = "controlplane.cluster.x-k8s.io/k3s-token-verified"
 
 	// TokenCAHashAnnotation on the join token Secret records the hash of the server CA at the time the servers accepted the token.

@@ -129,7 +129,7 @@ func (r *Result) Rotating() bool {
 
 // TokenSecretUsable reports whether Token is the token in the token Secret, and not the history's replacement for it.
 func (r *Result) TokenSecretUsable() bool {
-	return r.Token != nil && !hasReason(r.TokenErr, controlplanev1.TokenDriftedReason, controlplanev1.TokenUnverifiedReason, controlplanev1.TokenInvalidReason)
+	return r.Token != nil && !hasReason(r.TokenErr, controlplanev1.TokenDriftedReason, controlplanev1.TokenInvalidReason)
 }
 
 // caSecretsUsable reports whether Certificates holds the CAs in the CA Secrets, and not those in the copy.

@@ -67,7 +67,8 @@ func (in *Input) tokenInput(set *certs.Set) token.Input {
 	input := token.Input{
 		Keeper:       in.Keeper,
 		Unverifiable: in.Phase == initialization.Restoring,
-		FallsBack:    !in.RestoreRequested,
+		Starting:     in.Phase == initialization.Starting,
+		Restoring:    in.RestoreRequested || in.Phase == initialization.Restoring,
 		Checks:       &in.Memory.tokenChecks,
 		Copies:       in.tokenCandidates,
 		Recover:      func(ctx context.Context) (*token.Token, error) { return in.recoverToken(ctx, set) },

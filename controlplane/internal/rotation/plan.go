@@ -37,6 +37,9 @@ type Request struct {
 	// Unsupported says why the spec rules out a rotation, or is empty.
 	Unsupported string
 
+	// Declared is true if spec.suppliedSecrets lists the token.
+	Declared bool
+
 	Record  Record
 	Secrets *Secrets
 }
@@ -121,6 +124,9 @@ func (r *Request) refusal() string {
 		return r.Unsupported
 	case r.Secrets.UserSupplied():
 		return operation.UserSuppliedToken(token.SecretName(r.Cluster))
+	case r.Declared:
+		return "The operator generates no token, because spec.suppliedSecrets lists Token. Remove that entry, or rotate the token manually. " +
+			"See https://github.com/capk3s/capk3s/blob/main/docs/join-token.md#rotate-the-token-manually"
 	case r.Record.Phase == refused && r.Record.RequestedAt.Time.Equal(r.After):
 		return r.Record.Message + ". To try again, set spec.rollout.rotateTokensAfter to the current time"
 	}

@@ -68,6 +68,7 @@ func TestDecide_StartsOnlyOnRequestInAHealthyCluster(t *testing.T) {
 		"a future request": {in: inputIn(pending, func(in *Input) { in.After = now.Add(time.Hour) })},
 		"a request before the cluster's creation": {in: inputIn(pending, func(in *Input) { in.After = created.Add(-time.Hour) })},
 		"the gate is off":                         {in: inputIn(pending, disabled), phase: refused, message: "feature gate TokenRotation"},
+		"the token is declared as supplied":       {in: inputIn(pending, func(in *Input) { in.Declared = true }), phase: refused, message: "spec.suppliedSecrets"},
 		"an unsupported spec":                     {in: inputIn(pending, func(in *Input) { in.Unsupported = "a setting" }), phase: refused, message: "a setting"},
 		"unreachable":                             {in: inputIn(pending, unreachable), phase: pending, message: "an obstacle"},
 		"a rollout":                               {in: inputIn(pending, func(in *Input) { in.Unstable = obstacle }), phase: pending, message: "an obstacle"},

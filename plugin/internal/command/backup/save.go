@@ -77,7 +77,7 @@ func VerifiedTokenHash(ctx context.Context, s *target.Scope) string {
 	if err != nil {
 		return ""
 	}
-	verified, err := token.Lookup(ctx, s.Client, cluster, serverCA)
+	verified, err := token.LookupInSecret(ctx, s.Client, cluster, serverCA)
 	if err != nil {
 		return ""
 	}

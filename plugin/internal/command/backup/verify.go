@@ -37,6 +37,9 @@ func verifyKeys(ctx context.Context, s *target.Scope) (warnings []string, err er
 	if _, err := token.Stored(ctx, s.Client, client.ObjectKeyFromObject(s.Cluster)); err != nil {
 		return nil, err
 	}
+	if err := certs.CheckCopyUnused(ctx, s.Client, client.ObjectKeyFromObject(s.Cluster)); err != nil {
+		return nil, err
+	}
 	set, err := certs.Lookup(ctx, s.Client, client.ObjectKeyFromObject(s.Cluster))
 	if err != nil {
 		return nil, err

@@ -150,6 +150,9 @@ func withVerifiedTokens(ctx context.Context, s *target.Scope, check func(*k3s.Su
 	if err != nil {
 		return lostIfNotFound(s, err, controlplanev1.TokenLostReason, token.SecretName(s.Cluster.Name))
 	}
+	if err := certs.CheckCopyUnused(ctx, s.Client, key); err != nil {
+		return err
+	}
 	ca, err := certs.LookupPair(ctx, s.Client, key, certs.ServerCA)
 	if err != nil {
 		return lostIfNotFound(s, err, controlplanev1.CertificatesLostReason, certs.ServerCA.SecretName(s.Cluster.Name))

@@ -286,7 +286,7 @@ func (b *Blueprint) HasVerifiedToken(ctx context.Context) bool {
 	store, cluster := b.Store(), client.ObjectKeyFromObject(b.Cluster)
 	serverCA, err := certs.LookupPair(ctx, store, cluster, certs.ServerCA)
 	if err == nil {
-		_, err = token.Lookup(ctx, store, cluster, serverCA)
+		_, err = token.LookupInSecret(ctx, store, cluster, serverCA)
 	}
 	return err == nil
 }
