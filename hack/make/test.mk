@@ -207,6 +207,6 @@ conformance: deps test-binaries ## Run the conformance cases against the K3s emu
 
 .PHONY: bench
 bench: deps test-binaries ## Measure bootstrap data size, idle requests, memory, one reconcile and latency (also with 1,000 offline clusters)
-	go test -run '^$$' -bench . -benchtime 1x ./bootstrap/... ./internal/remote/connections ./internal/conversion ./infrastructure/controllers ./plugin/internal/up
+	go test -run '^$$' -bench . -benchtime 1x ./bootstrap/... ./internal/remote/connections ./internal/conversion ./internal/statemetrics ./infrastructure/controllers ./plugin/internal/up
 	go test -run '^$$' -bench . -benchtime 1x -timeout 30m ./test/integration
 	go test -tags e2e -run '^$$' -bench . -benchtime 1x -timeout 45m ./test/e2e/...
