@@ -6,6 +6,9 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/hosted"
 )
 
+// The metrics cover hosted control planes even without their role and feature gate, so that an alert can report both as missing.
+// +kubebuilder:rbac:groups=controlplane.cluster.x-k8s.io,resources=kthreeshostedcontrolplanes,verbs=list;watch
+
 // HostedReconciler reconciles KThreesHostedControlPlanes. Its permissions are in a separate role, in config/hosted.
 type HostedReconciler = hosted.Reconciler
 

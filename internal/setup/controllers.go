@@ -80,6 +80,9 @@ func addControllers(ctx context.Context, mgr ctrl.Manager, o *options) error {
 	if err := addHostedController(mgr, o); err != nil {
 		return err
 	}
+	if err := addStateMetrics(mgr, o); err != nil {
+		return err
+	}
 	return addWorkerControllers(ctx, mgr, o, clusterCache)
 }
 

@@ -111,6 +111,13 @@ rules:
   - list
   - patch
 - apiGroups:
+  - controlplane.cluster.x-k8s.io
+  resources:
+  - kthreeshostedcontrolplanes
+  verbs:
+  - list
+  - watch
+- apiGroups:
   - events.k8s.io
   resources:
   - events
