@@ -6,12 +6,63 @@ spec:
   groups:
   - name: capk3s
     rules:
-    # A selector on __name__ matches the metrics of both control plane kinds.
+    # The alerts and the dashboard read only the recorded series, so that the timer of an alert survives a restart or a change of
+    # leader. Each rule drops the labels of the Pod, restores the namespace if the scrape has renamed it, and bridges the time in
+    # which no Pod exports the series. The rules of a group are evaluated in order.
+    #
+    # A control plane that disappears together with its shard was not deleted. It keeps its previous series for up to a day.
+    - record: capk3s:control_plane_info
+      expr: |
+        max by (namespace, name, cluster_name, kind, version, shard) (label_replace(capk3s_control_plane_info, "namespace", "$1", "exported_namespace", "(.+)"))
+        or on (namespace, name) (capk3s:control_plane_info unless on (shard) capk3s_shard_info and on (shard) last_over_time(capk3s_shard_info[1d]))
+    - record: capk3s:control_plane_interrupted
+      expr: |
+        capk3s:control_plane_info unless on (shard) capk3s_shard_info
+    # These rules repeat that expression instead of reading its result, because a scrape can end between two rules.
+    - record: capk3s:control_plane_condition
+      expr: |
+        max by (namespace, name, cluster_name, kind, type, status, reason) (label_replace(capk3s_control_plane_condition, "namespace", "$1", "exported_namespace", "(.+)"))
+        or (capk3s:control_plane_condition and on (namespace, name) (capk3s:control_plane_info unless on (shard) capk3s_shard_info))
+    - record: capk3s:control_plane_replicas
+      expr: |
+        max by (namespace, name, cluster_name, kind, state) (label_replace(capk3s_control_plane_replicas, "namespace", "$1", "exported_namespace", "(.+)"))
+        or (capk3s:control_plane_replicas and on (namespace, name) (capk3s:control_plane_info unless on (shard) capk3s_shard_info))
+    - record: capk3s:token_rotation_phase
+      expr: |
+        max by (namespace, name, cluster_name, phase) (label_replace(capk3s_token_rotation_phase, "namespace", "$1", "exported_namespace", "(.+)"))
+        or (capk3s:token_rotation_phase and on (namespace, name) (capk3s:control_plane_info unless on (shard) capk3s_shard_info))
+    - record: capk3s:machine_waiting_for_consent
+      expr: |
+        max by (namespace, cluster_name, machine, claims) (label_replace(capk3s_machine_waiting_for_consent, "namespace", "$1", "exported_namespace", "(.+)"))
+        or (capk3s:machine_waiting_for_consent and on (namespace, cluster_name) (capk3s:control_plane_info unless on (shard) capk3s_shard_info))
+    # These values change slowly, and a new leader exports most of them only after it has reached the cluster.
+    - record: capk3s:token_created_timestamp_seconds
+      expr: |
+        max by (namespace, name, cluster_name) (label_replace(last_over_time(capk3s_token_created_timestamp_seconds[5m]), "namespace", "$1", "exported_namespace", "(.+)"))
+    - record: capk3s:machine_certificates_expiry_timestamp_seconds
+      expr: |
+        min by (namespace, cluster_name) (label_replace(last_over_time(capk3s_machine_certificates_expiry_timestamp_seconds[5m]), "namespace", "$1", "exported_namespace", "(.+)"))
+    - record: capk3s:backup_outdated
+      expr: |
+        max by (namespace, name, cluster_name) (label_replace(last_over_time(capk3s_backup_outdated[5m]), "namespace", "$1", "exported_namespace", "(.+)"))
+    - record: capk3s:last_snapshot_timestamp_seconds
+      expr: |
+        max by (namespace, name, cluster_name, storage) (label_replace(last_over_time(capk3s_last_snapshot_timestamp_seconds[5m]), "namespace", "$1", "exported_namespace", "(.+)"))
+    - record: capk3s:etcd_database_size_bytes
+      expr: |
+        max by (namespace, name, cluster_name) (label_replace(last_over_time(capk3s_etcd_database_size_bytes[5m]), "namespace", "$1", "exported_namespace", "(.+)"))
+    - record: capk3s:etcd_database_in_use_bytes
+      expr: |
+        max by (namespace, name, cluster_name) (label_replace(last_over_time(capk3s_etcd_database_in_use_bytes[5m]), "namespace", "$1", "exported_namespace", "(.+)"))
+    - record: capk3s:etcd_database_quota_bytes
+      expr: |
+        max by (namespace, name, cluster_name) (label_replace(last_over_time(capk3s_etcd_database_quota_bytes[5m]), "namespace", "$1", "exported_namespace", "(.+)"))
+
     - alert: CAPK3sControlPlaneUnavailable
       expr: |
-        sum by (namespace, name, cluster_name) ({__name__=~"capi_kthrees(hosted)?controlplane_status_condition", type="Available", status="True", reason!="ScaledToZero"}) == 0
-        and on (namespace, name, cluster_name) {__name__=~"capi_kthrees(hosted)?controlplane_status_condition", type="Initialized", status="True"} == 1
-        unless on (namespace, name, cluster_name) {__name__=~"capi_kthrees(hosted)?controlplane_status_condition", type="Deleting", status="True", reason!="WaitingForSuccessor"} == 1
+        max by (namespace, name, cluster_name) (capk3s:control_plane_condition{type="Available", status!="True", reason!="ScaledToZero"})
+        and on (namespace, name, cluster_name) capk3s:control_plane_condition{type="Initialized", status="True"}
+        unless on (namespace, name, cluster_name) capk3s:control_plane_condition{type="Deleting", status="True", reason!="WaitingForSuccessor"}
       for: 10m
       labels: {severity: critical}
       annotations:
@@ -19,7 +70,7 @@ spec:
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3scontrolplaneunavailable
     - alert: CAPK3sEtcdQuorumAtRisk
       expr: |
-        sum by (namespace, name, cluster_name) (capi_kthreescontrolplane_status_condition{type="EtcdClusterHealthy", status="False", reason!="EtcdAlarm"}) == 1
+        max by (namespace, name, cluster_name) (capk3s:control_plane_condition{type="EtcdClusterHealthy", status="False", reason!="EtcdAlarm"})
       for: 15m
       labels: {severity: critical}
       annotations:
@@ -27,31 +78,31 @@ spec:
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3setcdquorumatrisk
     - alert: CAPK3sEtcdAlmostFull
       expr: |
-        max by (namespace, name, cluster_name) (capk3s_etcd_database_size_bytes / capk3s_etcd_database_quota_bytes) >= 0.8
+        capk3s:etcd_database_size_bytes / capk3s:etcd_database_quota_bytes >= 0.8
       labels: {severity: warning}
       annotations:
         summary: The etcd database of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} has reached 80% of its quota. At 100%, the cluster rejects all writes.
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3setcdalmostfull
-    # Unlike the operator's metric, the condition survives a restart of the operator while the servers are down.
+    # Unlike capk3s_etcd_alarm, the condition survives a restart of the operator while the servers are down.
     - alert: CAPK3sEtcdAlarm
       expr: |
-        sum by (namespace, name, cluster_name) (capi_kthreescontrolplane_status_condition{type="EtcdClusterHealthy", status="False", reason="EtcdAlarm"}) == 1
+        max by (namespace, name, cluster_name) (capk3s:control_plane_condition{type="EtcdClusterHealthy", status="False", reason="EtcdAlarm"})
       labels: {severity: critical}
       annotations:
         summary: The etcd of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} has an alarm, and rejects all writes.
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3setcdalarm
     - alert: CAPK3sTokenUnavailable
       expr: |
-        sum by (namespace, name, cluster_name) ({__name__=~"capi_kthrees(hosted)?controlplane_status_condition", type="TokenAvailable", status="False"}) == 1
+        max by (namespace, name, cluster_name) (capk3s:control_plane_condition{type="TokenAvailable", status="False"})
       for: 5m
       labels: {severity: critical}
       annotations:
         summary: No machine can join cluster {{ $labels.namespace }}/{{ $labels.cluster_name }}, because it has no valid join token.
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3stokenunavailable
-    # The sum omits the phase label, so that a change of phase does not reset the alert's timer.
+    # The result omits the phase label, so that a change of phase does not reset the alert's timer.
     - alert: CAPK3sTokenRotationStuck
       expr: |
-        sum by (namespace, name, cluster_name) (capi_kthreescontrolplane_status_token_rotation_phase{phase=~"Preparing|Staging|Reencrypting|Restarting|Committing|Canceling"}) > 0
+        max by (namespace, name, cluster_name) (capk3s:token_rotation_phase{phase=~"Preparing|Staging|Reencrypting|Restarting|Committing|Canceling"})
       for: 30m
       labels: {severity: critical}
       annotations:
@@ -59,7 +110,7 @@ spec:
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3stokenrotationstuck
     - alert: CAPK3sTokenRotationDelayed
       expr: |
-        sum by (namespace, name, cluster_name) (capi_kthreescontrolplane_status_token_rotation_phase{phase=~"Pending|CleaningUp"}) > 0
+        max by (namespace, name, cluster_name) (capk3s:token_rotation_phase{phase=~"Pending|CleaningUp"})
       for: 2h
       labels: {severity: warning}
       annotations:
@@ -67,7 +118,7 @@ spec:
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3stokenrotationdelayed
     - alert: CAPK3sTokenRotationRefused
       expr: |
-        sum by (namespace, name, cluster_name) (capi_kthreescontrolplane_status_token_rotation_phase{phase="Refused"}) > 0
+        max by (namespace, name, cluster_name) (capk3s:token_rotation_phase{phase="Refused"})
       for: 10m
       labels: {severity: warning}
       annotations:
@@ -75,7 +126,7 @@ spec:
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3stokenrotationrefused
     - alert: CAPK3sCertificatesUnavailable
       expr: |
-        sum by (namespace, name, cluster_name) ({__name__=~"capi_kthrees(hosted)?controlplane_status_condition", type="CertificatesAvailable", status="False"}) == 1
+        max by (namespace, name, cluster_name) (capk3s:control_plane_condition{type="CertificatesAvailable", status="False"})
       for: 5m
       labels: {severity: critical}
       annotations:
@@ -83,23 +134,23 @@ spec:
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3scertificatesunavailable
     - alert: CAPK3sCertificateAuthorityExpiresSoon
       expr: |
-        sum by (namespace, name, cluster_name) ({__name__=~"capi_kthrees(hosted)?controlplane_status_condition", type="CertificatesAvailable", status="True", reason="CertificatesExpireSoon"}) == 1
+        max by (namespace, name, cluster_name) (capk3s:control_plane_condition{type="CertificatesAvailable", status="True", reason="CertificatesExpireSoon"})
       labels: {severity: warning}
       annotations:
         summary: A certificate authority or the kubeconfig of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} expires within 90 days.
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3scertificateauthorityexpiressoon
     - alert: CAPK3sServerCertificatesExpireSoon
       expr: |
-        min by (namespace, cluster_name) (capi_kthreesconfig_annotation_certificates_expiry{renews!="true"}) - time() < 30 * 24 * 3600
+        capk3s:machine_certificates_expiry_timestamp_seconds - time() < 30 * 24 * 3600
         or
-        sum by (namespace, cluster_name) (capi_kthreescontrolplane_status_condition{type="CertificatesAvailable", status="True", reason="MachineCertificatesExpireSoon"}) == 1
+        max by (namespace, cluster_name) (capk3s:control_plane_condition{type="CertificatesAvailable", status="True", reason="MachineCertificatesExpireSoon"})
       labels: {severity: warning}
       annotations:
         summary: The certificates of a machine in cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} expire within 30 days, unless K3s was restarted on it.
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3sservercertificatesexpiresoon
     - alert: CAPK3sSnapshotOverdue
       expr: |
-        sum by (namespace, name, cluster_name) (capi_kthreescontrolplane_status_condition{type="SnapshotsUpToDate", status="False"}) == 1
+        max by (namespace, name, cluster_name) (capk3s:control_plane_condition{type="SnapshotsUpToDate", status="False"})
       for: 10m
       labels: {severity: warning}
       annotations:
@@ -108,7 +159,7 @@ spec:
     # The metric is absent until clusterctl k3s has recorded a backup, so users of a different tool get no alert.
     - alert: CAPK3sBackupOutdated
       expr: |
-        max by (namespace, name, cluster_name) (capk3s_backup_outdated) == 1
+        capk3s:backup_outdated == 1
       for: 1h
       labels: {severity: warning}
       annotations:
@@ -116,8 +167,8 @@ spec:
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3sbackupoutdated
     - alert: CAPK3sRolloutStuck
       expr: |
-        sum by (namespace, name, cluster_name) ({__name__=~"capi_kthrees(hosted)?controlplane_status_condition", type="RollingOut", status="True"}) == 1
-        and on (namespace, name, cluster_name) changes({__name__=~"capi_kthrees(hosted)?controlplane_status_replicas_uptodate"}[30m]) == 0
+        max by (namespace, name, cluster_name) (capk3s:control_plane_condition{type="RollingOut", status="True"})
+        and on (namespace, name, cluster_name) changes(capk3s:control_plane_replicas{state="up_to_date"}[30m]) == 0
       for: 30m
       labels: {severity: warning}
       annotations:
@@ -125,7 +176,7 @@ spec:
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3srolloutstuck
     - alert: CAPK3sMachineWaitingForConsent
       expr: |
-        max by (namespace, cluster_name, machine, claims) (capk3s_machine_waiting_for_consent) == 1
+        capk3s:machine_waiting_for_consent == 1
       for: 10m
       labels: {severity: warning}
       annotations:
@@ -134,11 +185,11 @@ spec:
           To keep the volumes of a Machine whose deletion has not begun, update it in place, with the feature gate InPlaceUpdates. To accept their loss, run:
           kubectl annotate machine {{ $labels.machine }} -n {{ $labels.namespace }} controlplane.cluster.x-k8s.io/k3s-delete-local-volumes=true
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3smachinewaitingforconsent
-    # The sum omits the reason label, so that a change of reason does not reset the alert's timer.
+    # The result omits the reason label, so that a change of reason does not reset the alert's timer.
     - alert: CAPK3sInPlaceUpdateStopped
       expr: |
-        sum by (namespace, name, cluster_name) (capi_kthreescontrolplane_status_condition{type="UpdatingInPlace", status!="True", reason!="NotUpdating"}) > 0
-        unless on (namespace, name) capi_kthreescontrolplane_status_condition{type="Deleting", status="True"} == 1
+        max by (namespace, name, cluster_name) (capk3s:control_plane_condition{type="UpdatingInPlace", status!="True", reason!="NotUpdating"})
+        unless on (namespace, name) capk3s:control_plane_condition{type="Deleting", status="True"}
       for: 5m
       labels: {severity: warning}
       annotations:
@@ -146,8 +197,8 @@ spec:
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3sinplaceupdatestopped
     - alert: CAPK3sHostedDataLost
       expr: |
-        sum by (namespace, name, cluster_name) (capi_kthreeshostedcontrolplane_status_condition{type="Available", status="False", reason="DataLost"}) > 0
-        unless on (namespace, name) capi_kthreeshostedcontrolplane_status_condition{type="Deleting", status="True"} == 1
+        max by (namespace, name, cluster_name) (capk3s:control_plane_condition{kind="KThreesHostedControlPlane", type="Available", status="False", reason="DataLost"})
+        unless on (namespace, name) capk3s:control_plane_condition{type="Deleting", status="True"}
       for: 1m
       labels: {severity: critical}
       annotations:
@@ -155,8 +206,8 @@ spec:
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3shosteddatalost
     - alert: CAPK3sHostedClaimDeleting
       expr: |
-        sum by (namespace, name, cluster_name) (capi_kthreeshostedcontrolplane_status_condition{type="ResourcesReady", status="False", reason="ClaimDeleting"}) > 0
-        unless on (namespace, name) capi_kthreeshostedcontrolplane_status_condition{type="Deleting", status="True"} == 1
+        max by (namespace, name, cluster_name) (capk3s:control_plane_condition{type="ResourcesReady", status="False", reason="ClaimDeleting"})
+        unless on (namespace, name) capk3s:control_plane_condition{type="Deleting", status="True"}
       for: 1m
       labels: {severity: critical}
       annotations:
@@ -164,8 +215,8 @@ spec:
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3shostedclaimdeleting
     - alert: CAPK3sHostedResourcesNotReady
       expr: |
-        sum by (namespace, name, cluster_name) (capi_kthreeshostedcontrolplane_status_condition{type="ResourcesReady", status="False", reason!="ClaimDeleting"}) > 0
-        unless on (namespace, name) capi_kthreeshostedcontrolplane_status_condition{type="Deleting", status="True"} == 1
+        max by (namespace, name, cluster_name) (capk3s:control_plane_condition{type="ResourcesReady", status="False", reason!="ClaimDeleting"})
+        unless on (namespace, name) capk3s:control_plane_condition{type="Deleting", status="True"}
       for: 15m
       labels: {severity: warning}
       annotations:
@@ -173,8 +224,8 @@ spec:
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3shostedresourcesnotready
     - alert: CAPK3sHostedServerNotReady
       expr: |
-        sum by (namespace, name, cluster_name) (capi_kthreeshostedcontrolplane_status_replicas_ready > 0)
-        < sum by (namespace, name, cluster_name) (capi_kthreeshostedcontrolplane_spec_replicas)
+        max by (namespace, name, cluster_name) (capk3s:control_plane_replicas{kind="KThreesHostedControlPlane", state="ready"} > 0)
+        < max by (namespace, name, cluster_name) (capk3s:control_plane_replicas{kind="KThreesHostedControlPlane", state="desired"})
       for: 30m
       labels: {severity: warning}
       annotations:
@@ -182,8 +233,8 @@ spec:
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3shostedservernotready
     - alert: CAPK3sHostedNotReconciled
       expr: |
-        sum by (namespace, name, cluster_name) (capi_kthreeshostedcontrolplane_info{cluster_name!=""})
-        unless on (namespace, name) capi_kthreeshostedcontrolplane_status_condition
+        max by (namespace, name, cluster_name) (capk3s:control_plane_info{kind="KThreesHostedControlPlane", cluster_name!=""})
+        unless on (namespace, name) capk3s:control_plane_condition{kind="KThreesHostedControlPlane"}
       for: 15m
       labels: {severity: warning}
       annotations:
@@ -199,3 +250,13 @@ spec:
       annotations:
         summary: The provider {{ $labels.job }} is not running. Existing clusters keep running, but no machine is created, replaced or remediated.
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3soperatordown
+    # This alert waits longer than CAPK3sOperatorDown, so that only one of the two fires.
+    - alert: CAPK3sMetricsAbsent
+      expr: |
+        (absent(capk3s_shard_info) or max(capk3s:control_plane_interrupted))
+        unless on () ALERTS{alertname="CAPK3sOperatorDown", alertstate="firing", job="control-plane-k3s"}
+      for: 15m
+      labels: {severity: critical}
+      annotations:
+        summary: The control plane provider or one of its shards exports no metrics about its clusters. Their alerts cannot detect new problems.
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3smetricsabsent

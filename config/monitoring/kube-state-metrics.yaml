@@ -1,5 +1,5 @@
-# The kube-state-metrics configuration for K3s control planes. It follows Cluster API's own configuration, so the
-# metrics of both can be joined.
+# The optional kube-state-metrics configuration for K3s control planes. It follows Cluster API's own configuration, so the
+# metrics of both can be joined. The alerts and the dashboard do not use it.
 kind: CustomResourceStateMetrics
 spec:
   resources:

@@ -70,8 +70,8 @@ func TestMessages_CiteTheManualByURLsThatResolve(t *testing.T) {
 
 func TestAlerts_LinkToTheirOwnSections(t *testing.T) {
 	type rule struct {
-		Alert       string
-		Annotations map[string]string
+		Alert, Record string
+		Annotations   map[string]string
 	}
 	groups := readYAML[struct {
 		Spec struct{ Groups []struct{ Rules []rule } }
@@ -80,7 +80,9 @@ func TestAlerts_LinkToTheirOwnSections(t *testing.T) {
 	for _, group := range groups {
 		require.NotEmpty(t, group.Rules)
 		for _, r := range group.Rules {
-			assert.Equal(t, repositoryURL+"docs/monitoring.md#"+strings.ToLower(r.Alert), r.Annotations["runbook_url"])
+			if r.Record == "" {
+				assert.Equal(t, repositoryURL+"docs/monitoring.md#"+strings.ToLower(r.Alert), r.Annotations["runbook_url"])
+			}
 		}
 	}
 }

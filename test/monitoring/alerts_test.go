@@ -1,29 +1,22 @@
 package monitoring
 
 import (
-	"log/slog"
 	"regexp"
 	"slices"
 	"testing"
 	"time"
 
-	monitoringv1 "github.com/prometheus-operator/prometheus-operator/pkg/apis/monitoring/v1"
-	"github.com/prometheus/common/model"
 	"github.com/prometheus/prometheus/model/rulefmt"
-	"github.com/prometheus/prometheus/promql/parser"
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/yaml"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/spec/renewal"
 )
 
 func TestAlerts_FireForWhatTheyAreAbout(t *testing.T) {
-	rules := alerts(t)
-	fired := map[string]bool{}
+	covered := map[string]bool{}
 	stopped := []string{"CAPK3sInPlaceUpdateStopped"}
 	for name, tt := range map[string]struct {
 		// was is the state until ten minutes ago, if that was another one.
@@ -35,6 +28,17 @@ func TestAlerts_FireForWhatTheyAreAbout(t *testing.T) {
 			is:   condition(controlplanev1.AvailableCondition, metav1.ConditionUnknown, controlplanev1.ConnectionDownReason),
 			want: []string{"CAPK3sControlPlaneUnavailable"},
 		},
+		"a paused cluster was not available": {
+			is: func(s *state) {
+				unavailable(clusterv1.NotAvailableReason)(s)
+				condition(clusterv1.PausedCondition, metav1.ConditionTrue, clusterv1.PausedReason)(s)
+			},
+			want: []string{"CAPK3sControlPlaneUnavailable"},
+		},
+		"the conditions for kstatus are true": {is: func(s *state) {
+			withCondition("Reconciling", metav1.ConditionTrue)(s)
+			withCondition("Stalled", metav1.ConditionTrue)(s)
+		}},
 		"the cluster is being created": {is: func(s *state) {
 			condition(controlplanev1.AvailableCondition, metav1.ConditionFalse, controlplanev1.NotInitializedReason)(s)
 			condition(controlplanev1.InitializedCondition, metav1.ConditionFalse, controlplanev1.NotInitializedReason)(s)
@@ -162,45 +166,37 @@ func TestAlerts_FireForWhatTheyAreAbout(t *testing.T) {
 			want: []string{"CAPK3sHostedNotReconciled"},
 		},
 	} {
+		for _, alert := range tt.want {
+			covered[alert] = true
+		}
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			// Each alert must survive an outage of three minutes and a change of leader, in a scrape that renames the namespace.
 			is := healthy(tt.is)
+			is.honorLabels = false
 			was := is
 			if tt.was != nil {
 				was = healthy(tt.was)
 			}
-			metrics := scrape(t, was, is)
-			var firing []string
-			for _, rule := range rules {
-				for _, sample := range metrics.query(t, rule.Expr) {
-					firing = append(firing, rule.Alert)
+			server := replay(t, since{history, was}, since{10 * time.Minute, is}, since{4 * time.Minute, is.ledBy()}, since{time.Minute, is.ledBy("second")})
+			assert.Equal(t, tt.want, server.firing())
+			for _, rule := range rules(t) {
+				for _, alert := range server.firingOf(rule.Alert) {
 					for _, label := range labelsIn(rule) {
-						assert.NotEmpty(t, sample.Metric.Get(label), "label %s of %s", label, rule.Alert)
+						assert.NotEmpty(t, alert.Get(label), "label %s of %s", label, rule.Alert)
+					}
+					if alert.Has("cluster_name") {
+						assert.Equal(t, "default", alert.Get("namespace"), rule.Alert)
+						assert.Equal(t, now.Add(-history), server.activeSince[alert.String()], "the timer of %s was reset", rule.Alert)
 					}
 				}
-				assert.LessOrEqual(t, time.Duration(rule.For), history, rule.Alert)
-			}
-			assert.Equal(t, tt.want, firing)
-			for _, alert := range firing {
-				fired[alert] = true
 			}
 		})
 	}
-	for _, rule := range rules {
-		assert.True(t, fired[rule.Alert], "no case has %s", rule.Alert)
+	covered["CAPK3sMetricsAbsent"] = true // See TestAlerts_OneFiresIfTheMetricsAreAbsent.
+	for _, rule := range rules(t) {
+		assert.True(t, rule.Record != "" || covered[rule.Alert], "no case has %s", rule.Alert)
 	}
-}
-
-// alerts are the rules as Prometheus reads them, which also checks their expressions and templates.
-func alerts(t *testing.T) []rulefmt.Rule {
-	t.Helper()
-	resource := monitoringv1.PrometheusRule{}
-	require.NoError(t, yaml.UnmarshalStrict(read(t, "config/monitoring/alerts.yaml"), &resource))
-	spec, err := yaml.Marshal(resource.Spec)
-	require.NoError(t, err)
-	groups, errs := rulefmt.Parse(spec, false, model.UTF8Validation, parser.NewParser(parser.Options{}), slog.New(slog.DiscardHandler))
-	require.Empty(t, errs)
-	require.Len(t, groups.Groups, 1)
-	return groups.Groups[0].Rules
 }
 
 var templateLabel = regexp.MustCompile(`\$labels\.(\w+)`)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/grafana/grafana-foundation-sdk/go/cog"
 	"github.com/grafana/grafana-foundation-sdk/go/cog/variants"
@@ -57,11 +58,23 @@ func panels(t *testing.T) []panel {
 	return content.Panels
 }
 
+var variables = strings.NewReplacer("$namespace", "default", "$cluster", "example")
+
 // Each selector finds something, so that none has a wrong metric, label or condition.
 func TestDashboard_QueriesFindWhatTheyAskFor(t *testing.T) {
-	everything, onlyHosted := scrape(t, healthy(nil), healthy(nil)), scrape(t, healthy(hosted()), healthy(hosted()))
-	notHosted := regexp.MustCompile(`EtcdClusterHealthy|SnapshotsUpToDate|_status_token_`)
-	variables := strings.NewReplacer("$namespace", "default", "$cluster", "example")
+	// A condition has a series only for its current status, so both states are needed.
+	unhealthy := func(s *state) {
+		for i := range s.controlPlane.Status.Conditions {
+			c := &s.controlPlane.Status.Conditions[i]
+			c.Status = map[metav1.ConditionStatus]metav1.ConditionStatus{"True": "False", "False": "True"}[c.Status]
+		}
+	}
+	machines := []*server{scrape(t, healthy(nil)), scrape(t, healthy(unhealthy))}
+	pods := []*server{scrape(t, healthy(hosted())), scrape(t, healthy(hosted(unhealthy)))}
+	found := func(servers []*server, selector string) bool {
+		return slices.ContainsFunc(servers, func(s *server) bool { return len(s.query(t, selector)) > 0 })
+	}
+	notHosted := regexp.MustCompile(`EtcdClusterHealthy|SnapshotsUpToDate|capk3s:token_`)
 	selectors := 0
 	for _, panel := range panels(t) {
 		for _, target := range panel.Targets {
@@ -70,9 +83,9 @@ func TestDashboard_QueriesFindWhatTheyAskFor(t *testing.T) {
 			parser.Inspect(query, func(node parser.Node, _ []parser.Node) error {
 				if selector, ok := node.(*parser.VectorSelector); ok {
 					selectors++
-					assert.NotEmpty(t, everything.query(t, selector.String()), "%s: %s", panel.Title, selector)
+					assert.True(t, found(machines, selector.String()), "%s: %s", panel.Title, selector)
 					if !notHosted.MatchString(selector.String()) {
-						assert.NotEmpty(t, onlyHosted.query(t, selector.String()), "hosted: %s: %s", panel.Title, selector)
+						assert.True(t, found(pods, selector.String()), "hosted: %s: %s", panel.Title, selector)
 					}
 				}
 				return nil
@@ -105,7 +118,7 @@ func TestDashboard_CountsSnapshotsThatAreKnownToBeOverdue(t *testing.T) {
 		{metav1.ConditionFalse, controlplanev1.SnapshotOverdueReason, 1},
 	} {
 		is := healthy(condition(controlplanev1.SnapshotsUpToDateCondition, tt.status, tt.reason))
-		found := scrape(t, is, is).query(t, all[i].Targets[0].Expr)
+		found := scrape(t, is).query(t, all[i].Targets[0].Expr)
 		require.Len(t, found, 1, tt.reason)
 		assert.Equal(t, tt.want, int(found[0].F), tt.reason)
 	}
@@ -117,8 +130,49 @@ func TestDashboard_DoesNotCountAStoppedHostedClusterAsUnavailable(t *testing.T) 
 	require.GreaterOrEqual(t, i, 0)
 	for reason, want := range map[string]int{controlplanev1.ScaledToZeroReason: 0, controlplanev1.DataLostReason: 1} {
 		is := healthy(hosted(unavailable(reason)))
-		found := scrape(t, is, is).query(t, all[i].Targets[0].Expr)
+		found := scrape(t, is).query(t, all[i].Targets[0].Expr)
 		require.Len(t, found, 1, reason)
 		assert.Equal(t, want, int(found[0].F), reason)
+	}
+}
+
+func TestDashboard_ShowsTheSameValuesWithEverySetup(t *testing.T) {
+	plain := healthy(rollingOut(1))
+	crowded := plain.ledBy("first", "second")
+	crowded.honorLabels, crowded.kubeStateMetrics = false, true
+	want, got := scrape(t, plain), replay(t, since{5 * time.Minute, crowded}, since{time.Minute, crowded.ledBy()})
+	for _, panel := range panels(t) {
+		for _, target := range panel.Targets {
+			if query := variables.Replace(target.Expr); !strings.Contains(query, "job=~") {
+				assert.NotEmpty(t, want.query(t, query), panel.Title)
+				assert.ElementsMatch(t, want.query(t, query), got.query(t, query), panel.Title)
+			}
+		}
+	}
+}
+
+// The panel shows the conditions of its first query in green if they are true, and in orange otherwise.
+func TestDashboard_ShowsNoActivityAsHealth(t *testing.T) {
+	all := panels(t)
+	i := slices.IndexFunc(all, func(p panel) bool { return p.Title == "Conditions" })
+	require.GreaterOrEqual(t, i, 0)
+	const health, activity = 0, 1
+	for conditionType, target := range map[string]int{
+		controlplanev1.AvailableCondition: health, controlplanev1.SpecValidCondition: health,
+		controlplanev1.RollingOutCondition: activity, controlplanev1.UpdatingInPlaceCondition: activity, controlplanev1.WaitingForConsentCondition: activity,
+		"Reconciling": activity, "Stalled": activity,
+	} {
+		for status, want := range map[metav1.ConditionStatus]float64{metav1.ConditionTrue: 1, metav1.ConditionFalse: 0, metav1.ConditionUnknown: 0} {
+			server := scrape(t, healthy(withCondition(conditionType, status)))
+			got := map[int]float64{}
+			for j, query := range all[i].Targets {
+				for _, row := range server.query(t, variables.Replace(query.Expr)) {
+					if row.Metric.Get("type") == conditionType {
+						got[j] = row.F
+					}
+				}
+			}
+			assert.Equal(t, map[int]float64{target: want}, got, "%s=%s", conditionType, status)
+		}
 	}
 }

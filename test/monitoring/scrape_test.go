@@ -1,19 +1,16 @@
 package monitoring
 
 import (
+	"context"
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/common/model"
-	"github.com/prometheus/prometheus/model/labels"
-	"github.com/prometheus/prometheus/promql"
-	"github.com/prometheus/prometheus/storage"
-	"github.com/prometheus/prometheus/util/annotations"
 	"github.com/stretchr/testify/require"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -24,11 +21,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 	"sigs.k8s.io/yaml"
 
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	_ "github.com/capk3s/capk3s/controlplane/controllers" // registers its metrics
+	"github.com/capk3s/capk3s/internal/statemetrics"
 )
-
-// history is how long everything was scraped before now, once a minute.
-const history = 2 * time.Hour
 
 // sample is a value with the names and values of its labels, one after the other.
 type sample struct {
@@ -36,39 +33,71 @@ type sample struct {
 	value  float64
 }
 
-// scrape returns the series of a state, and until ten minutes ago of the one before it.
-func scrape(t *testing.T, was, is state) seriesSet {
-	t.Helper()
-	before, after := samplesOf(t, was), samplesOf(t, is)
-	scraped := map[string]*promql.Series{}
-	for at := now.Add(-history); !at.After(now); at = at.Add(time.Minute) {
-		current := after
-		if now.Sub(at) > 10*time.Minute {
-			current = before
-		}
-		for _, s := range current {
-			key := strings.Join(s.labels, " ")
-			if scraped[key] == nil {
-				scraped[key] = &promql.Series{Metric: labels.FromStrings(s.labels...)}
-			}
-			scraped[key].Floats = append(scraped[key].Floats, promql.FPoint{T: at.UnixMilli(), F: s.value})
-		}
-	}
-	var series seriesSet
-	for _, s := range scraped {
-		series = append(series, promql.NewStorageSeries(*s))
-	}
-	return series
-}
-
+// samplesOf returns the result of one scrape of all targets.
 func samplesOf(t *testing.T, s state) []sample {
 	t.Helper()
-	samples := append(stateSamples(t, s.object()), stateSamples(t, s.config)...)
+	var samples []sample
 	for job, up := range s.up {
 		samples = append(samples, sample{[]string{model.MetricNameLabel, "up", "job", job}, up})
-		samples = append(samples, operatorSamples(job, s.values)...)
+	}
+	for _, pod := range s.leaders {
+		for _, exported := range slices.Concat(collectedSamples(t, s), operatorSamples(s)) {
+			if i := slices.Index(exported.labels, "namespace"); i >= 0 && !s.honorLabels {
+				exported.labels[i] = "exported_namespace"
+				exported.labels = append(exported.labels, "namespace", "capi-k3s-control-plane-system")
+			}
+			samples = append(samples, sample{append(exported.labels, "job", "control-plane-k3s", "pod", pod), exported.value})
+		}
+	}
+	if s.kubeStateMetrics {
+		samples = slices.Concat(samples, stateSamples(t, s.object()), stateSamples(t, s.config))
 	}
 	return samples
+}
+
+// collectedSamples are what the operator's collector makes of the objects.
+func collectedSamples(t *testing.T, s state) []sample {
+	t.Helper()
+	registry := prometheus.NewRegistry()
+	registry.MustRegister(statemetrics.Collector{Reader: cached{state: s}, Shard: statemetrics.Shard{WatchFilterValue: s.shard}})
+	families, err := registry.Gather()
+	require.NoError(t, err)
+	var samples []sample
+	for _, family := range families {
+		for _, m := range family.GetMetric() {
+			names := []string{model.MetricNameLabel, family.GetName()}
+			for _, label := range m.GetLabel() {
+				names = append(names, label.GetName(), label.GetValue())
+			}
+			samples = append(samples, sample{names, m.GetGauge().GetValue()})
+		}
+	}
+	return samples
+}
+
+// cached lists the objects of a state.
+type cached struct {
+	client.Reader
+	state
+}
+
+func (c cached) List(_ context.Context, list client.ObjectList, _ ...client.ListOption) error {
+	if c.empty {
+		return nil
+	}
+	switch list := list.(type) {
+	case *controlplanev1.KThreesControlPlaneList:
+		if c.hosted == nil {
+			list.Items = append(list.Items, *c.controlPlane)
+		}
+	case *controlplanev1.KThreesHostedControlPlaneList:
+		if c.hosted != nil {
+			list.Items = append(list.Items, *c.hosted)
+		}
+	case *bootstrapv1.KThreesConfigList:
+		list.Items = append(list.Items, *c.config)
+	}
+	return nil
 }
 
 // stateSamples are what kube-state-metrics makes of an object.
@@ -109,8 +138,8 @@ var description = regexp.MustCompile(`^Desc{fqName: "(\w+)".* variableLabels: {(
 // absent is the value of an operator's metric that has no series.
 const absent = -1
 
-// operatorSamples has one of each metric that the operator registers, about the control plane where it is about one.
-func operatorSamples(job string, values map[string]float64) []sample {
+// operatorSamples has one series of each metric that the controllers set. It is about the control plane if it has those labels.
+func operatorSamples(s state) []sample {
 	about := map[string]string{"namespace": "default", "name": "servers", "cluster_name": "example"}
 	descriptions := make(chan *prometheus.Desc)
 	go func() {
@@ -120,10 +149,13 @@ func operatorSamples(job string, values map[string]float64) []sample {
 	var samples []sample
 	for d := range descriptions {
 		match := description.FindStringSubmatch(d.String())
-		if match == nil || values[match[1]] == absent {
+		if match == nil || s.values[match[1]] == absent {
 			continue
 		}
-		names := []string{model.MetricNameLabel, match[1], "job", job}
+		if s.empty && strings.Contains(match[2], "cluster_name") {
+			continue
+		}
+		names := []string{model.MetricNameLabel, match[1]}
 		for _, label := range strings.FieldsFunc(match[2], func(r rune) bool { return r == ',' }) {
 			value, known := about[label]
 			if !known {
@@ -131,7 +163,7 @@ func operatorSamples(job string, values map[string]float64) []sample {
 			}
 			names = append(names, label, value)
 		}
-		value, isSet := values[match[1]]
+		value, isSet := s.values[match[1]]
 		if !isSet {
 			value = 1
 		}
@@ -139,52 +171,6 @@ func operatorSamples(job string, values map[string]float64) []sample {
 	}
 	return samples
 }
-
-// seriesSet is what Prometheus has stored.
-type seriesSet []storage.Series
-
-// query evaluates an expression as Prometheus does.
-func (s seriesSet) query(t *testing.T, expression string) promql.Vector {
-	t.Helper()
-	stored := &storage.MockQueryable{MockQuerier: &storage.MockQuerier{
-		SelectMockFunction: func(_ bool, _ *storage.SelectHints, matchers ...*labels.Matcher) storage.SeriesSet {
-			found := &selection{}
-			for _, series := range s {
-				if matches(series.Labels(), matchers) {
-					found.series = append(found.series, series)
-				}
-			}
-			return found
-		},
-	}}
-	engine := promql.NewEngine(promql.EngineOpts{MaxSamples: 1_000_000, Timeout: time.Minute})
-	query, err := engine.NewInstantQuery(t.Context(), stored, nil, expression, now)
-	require.NoError(t, err, expression)
-	defer query.Close()
-	vector, err := query.Exec(t.Context()).Vector()
-	require.NoError(t, err, expression)
-	return vector
-}
-
-func matches(of labels.Labels, matchers []*labels.Matcher) bool {
-	for _, m := range matchers {
-		if !m.Matches(of.Get(m.Name)) {
-			return false
-		}
-	}
-	return true
-}
-
-// selection iterates over the series that a selector finds.
-type selection struct {
-	series []storage.Series
-	next   int
-}
-
-func (s *selection) Next() bool                        { s.next++; return s.next <= len(s.series) }
-func (s *selection) At() storage.Series                { return s.series[s.next-1] }
-func (s *selection) Err() error                        { return nil }
-func (s *selection) Warnings() annotations.Annotations { return nil }
 
 // read returns a file of the repository.
 func read(t *testing.T, path string) []byte {

@@ -28,6 +28,15 @@ type state struct {
 	up map[string]float64
 	// values holds the operator's metrics whose value is not 1.
 	values map[string]float64
+	// leaders are the Pods that export the state, and shard is their watch filter.
+	leaders []string
+	shard   string
+	// empty is true if the shard has no objects.
+	empty bool
+	// honorLabels is the setting of the PodMonitor. Without it, Prometheus renames namespace to exported_namespace.
+	honorLabels bool
+	// kubeStateMetrics is true if kube-state-metrics also exports the objects.
+	kubeStateMetrics bool
 }
 
 // healthy is a cluster without a problem, but for the changes.
@@ -76,6 +85,8 @@ func healthy(change func(*state)) state {
 			"capk3s_etcd_database_size_bytes": 79, "capk3s_etcd_database_quota_bytes": 100, "capk3s_machine_waiting_for_consent": absent,
 			"capk3s_backup_outdated": 0,
 		},
+		leaders:     []string{"first"},
+		honorLabels: true,
 	}
 	if change != nil {
 		change(&s)
@@ -153,4 +164,17 @@ func updatingInPlace(status metav1.ConditionStatus, reason string) func(*state) 
 		conditions := &s.controlPlane.Status.Conditions
 		*conditions = append(*conditions, metav1.Condition{Type: controlplanev1.UpdatingInPlaceCondition, Status: status, Reason: reason})
 	}
+}
+
+// withCondition sets a condition whose reason does not matter.
+func withCondition(conditionType string, status metav1.ConditionStatus) func(*state) {
+	return func(s *state) {
+		meta.SetStatusCondition(&s.controlPlane.Status.Conditions, metav1.Condition{Type: conditionType, Status: status, Reason: "Any"})
+	}
+}
+
+// ledBy returns the same state, exported by different Pods.
+func (s state) ledBy(pods ...string) state {
+	s.leaders = pods
+	return s
 }

@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -12,14 +13,14 @@ import (
 )
 
 func TestTokenMetric_GivesTheAge(t *testing.T) {
-	const age = `time() - capi_kthreescontrolplane_status_token_created{cluster_name="example"}`
-	found := scrape(t, healthy(nil), healthy(nil)).query(t, age)
+	const age = `time() - capk3s:token_created_timestamp_seconds{cluster_name="example"}`
+	found := scrape(t, healthy(nil)).query(t, age)
 	require.Len(t, found, 1)
 	assert.Equal(t, tokenAge.Seconds(), found[0].F)
 
 	// A missing time must not be exported as 1970, which would look like a very old token.
 	moved := healthy(func(s *state) { s.controlPlane.Status.Token = controlplanev1.TokenStatus{} })
-	assert.Empty(t, scrape(t, moved, moved).query(t, age))
+	assert.Empty(t, scrape(t, moved).query(t, age))
 }
 
 // The phases come from the API, so a new phase fails this test until the metric and an alert cover it.
@@ -30,25 +31,27 @@ func TestTokenRotation_EveryPhaseHasAMetricAndItsAlert(t *testing.T) {
 		"Pending": {"CAPK3sTokenRotationDelayed"}, "CleaningUp": {"CAPK3sTokenRotationDelayed"}, "Refused": {"CAPK3sTokenRotationRefused"},
 		"Completed": nil, "Canceled": nil,
 	}
-	rules := alerts(t)
 	for phase := range strings.SplitSeq(string(enum[1]), ";") {
 		is := healthy(rotationPhase(controlplanev1.TokenRotationPhase(phase)))
-		metrics := scrape(t, is, is)
-		current := metrics.query(t, "capi_kthreescontrolplane_status_token_rotation_phase == 1")
-		require.Len(t, current, 1, phase)
-		assert.Equal(t, phase, current[0].Metric.Get("phase"))
-
-		var firing []string
-		for _, rule := range rules {
-			for _, sample := range metrics.query(t, rule.Expr) {
-				firing = append(firing, rule.Alert)
-				assert.False(t, sample.Metric.Has("phase"), "a change of phase would reset the timer of %s", rule.Alert)
-			}
+		is.kubeStateMetrics = true
+		server := replay(t, since{history, is})
+		for _, query := range []string{"capk3s:token_rotation_phase", "capi_kthreescontrolplane_status_token_rotation_phase == 1"} {
+			current := server.query(t, query)
+			require.Len(t, current, 1, phase)
+			assert.Equal(t, phase, current[0].Metric.Get("phase"))
 		}
+
 		want, found := exceptions[phase]
 		if !found {
 			want = []string{"CAPK3sTokenRotationStuck"}
 		}
-		assert.Equal(t, want, firing, phase)
+		assert.Equal(t, want, server.firing(), phase)
 	}
+}
+
+func TestTokenRotation_AChangeOfPhaseKeepsTheTimer(t *testing.T) {
+	server := replay(t,
+		since{30 * time.Minute, healthy(rotationPhase(controlplanev1.TokenRotationStaging))},
+		since{10 * time.Minute, healthy(rotationPhase(controlplanev1.TokenRotationRestarting))})
+	assert.Equal(t, []string{"CAPK3sTokenRotationStuck"}, server.firing())
 }
