@@ -16,7 +16,7 @@ jobs:
     runs-on: ubuntu-24.04
     permissions:
       contents: write # Creates the release.
-      packages: write # Pushes the image.
+      packages: write # Pushes the image and the artifact.
       id-token: write # Lets cosign sign with this workflow's identity.
     env:
       VERSION: ${{ github.ref_name }}
@@ -29,5 +29,6 @@ jobs:
       with: {registry: ghcr.io, username: "${{ github.actor }}", password: "${{ github.token }}"}
     - uses: sigstore/cosign-installer@v4.1.2
     - run: make release-image
+    - run: make release-artifact
     - run: make release-publish
       env: {GH_TOKEN: "${{ github.token }}"}

@@ -25,6 +25,11 @@ release-image: release-check release ## Push and sign the release image, and att
 		cosign attest --yes --type cyclonedx --predicate $(RELEASE_DIR)/sbom.cdx.json $$image && \
 		hack/release/provenance.sh $(VERSION) | cosign attest --yes --type slsaprovenance1 --predicate - $$image
 
+.PHONY: release-artifact
+release-artifact: release-check release $(ORAS) ## Push and sign the OCI artifact that the Cluster API Operator reads (VERSION=, IMAGE=)
+	artifact=$$(ORAS=$(ORAS) hack/release/artifact.sh $(RELEASE_DIR) $(IMAGE)-components:$(VERSION)) && \
+		cosign sign --yes $$artifact
+
 .PHONY: release-publish
 release-publish: release-check release ## Publish the release files and notes on GitHub (VERSION=, IMAGE=)
 	notes=$$(hack/release/notes.sh $(VERSION)) && \

@@ -7,6 +7,7 @@ GOLANGCI_LINT := $(BIN)/golangci-lint
 ACTIONLINT := $(BIN)/actionlint
 GOVULNCHECK := $(BIN)/govulncheck
 KO := $(BIN)/ko
+ORAS := $(BIN)/oras
 
 $(CONTROLLER_GEN): hack/tools/go.mod
 	cd hack/tools && go build -o $@ sigs.k8s.io/controller-tools/cmd/controller-gen
@@ -27,6 +28,10 @@ $(GOVULNCHECK): hack/tools/go.mod
 # This recipe is silent, because scripts parse the output of image-push.
 $(KO): hack/release-tools/go.mod
 	@cd hack/release-tools && go build -o $@ github.com/google/ko
+	@touch $@
+
+$(ORAS): hack/release-tools/go.mod
+	cd hack/release-tools && go build -o $@ oras.land/oras/cmd/oras
 	@touch $@
 
 # In a new clone, go.mod is newer than the cached binary. The version check avoids a second download.
