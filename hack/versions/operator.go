@@ -13,11 +13,11 @@ import (
 // before and after the version. A version of K3s does not match, because it has a suffix.
 var operatorVersions = []*regexp.Regexp{
 	between(`k3s:`, `\s`),
-	between(`capk3s/releases/download/`, `/`),
+	between(`capk3s/releases/(?:download/)?`, `/`),
 	between(`release\.yml@refs/tags/`, `\s`),
 	between(`-k3s" version="`, `(?:-dev)?"`),
 	between(`\n *version=`, `\s`),
-	between(`version: `, `\s+fetchConfig:\s+url: \S+/capk3s/`),
+	between(`version: `, `\s+fetchConfig:\s+(?:url|oci): \S+/capk3s/`),
 }
 
 // between matches a version from v0.6.0 on. Lower ones belong to cluster-api-k3s, which has the same name in clusterctl.

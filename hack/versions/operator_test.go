@@ -46,6 +46,7 @@ clusterctl init --bootstrap=k3s:v0.3.1 # cluster-api-k3s
 image: rancher/k3s:v1.36.3-k3s1
 https://github.com/k3s-io/k3s/releases/download/v1.36.3%2Bk3s1
 https://github.com/capk3s/capk3s/releases/download/OURS/metadata.yaml
+https://github.com/capk3s/capk3s/releases/OURS/bootstrap-components.yaml
 version: v1.14.2
 This affects CAs that v0.6.0 generated.
 `
