@@ -8,6 +8,7 @@ updates:
   - /hack/tools
   - /test/binaries/capd
   - /test/binaries/capi
+  - /test/binaries/capi-operator
   - /test/binaries/certmanager
   - /test/binaries/kine
   - /test/binaries/kubernetes

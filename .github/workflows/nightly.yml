@@ -36,6 +36,8 @@ jobs:
     - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
     - run: sudo make deps
     - run: make test-upgrade
+    - run: make test-capi-operator
+      if: ${{ !cancelled() }}
     - run: make test-smoke-oldest
       if: ${{ !cancelled() }}
 

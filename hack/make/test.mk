@@ -50,7 +50,7 @@ govulncheck: $(GOVULNCHECK) ## Report the known vulnerabilities that the operato
 	$(GOVULNCHECK) -db $(VULNERABILITY_DB) . ./pkg/plugin/cmd/...
 
 SUITES := test-quick test-product test-repository test-integration test-harness test-smoke test-e2e-core test-e2e test-release test-fleet \
-	test-smoke-oldest test-upgrade test-docker test-real test-vm test-arm64 test-power-cuts bench-real release-fixtures test-capi-specs test-faults conformance
+	test-smoke-oldest test-upgrade test-capi-operator test-docker test-real test-vm test-arm64 test-power-cuts bench-real release-fixtures test-capi-specs test-faults conformance
 
 # Set KUBEBUILDER_ASSETS only for these targets, because binaries.mk uses its original value to decide what to build.
 $(SUITES) bench: export KUBEBUILDER_ASSETS := $(or $(KUBEBUILDER_ASSETS),$(BIN))

@@ -12,7 +12,7 @@ TEST_STAGES := test-deps demo-binaries test-product+test-smoke
 EXTENDED_STAGES := test-repository+simulation test-integration test-e2e-core
 # The other end-to-end stages are subsets of test-e2e.
 ALL_STAGES := deps generate-check test-binaries pod-binaries lint fix-check test-product test-repository+simulation test-plain \
-	test-integration test-harness conformance test-e2e test-smoke-oldest test-upgrade test-fleet test-release $(if $(IS_ROOT),test-docker)
+	test-integration test-harness conformance test-e2e test-smoke-oldest test-upgrade test-capi-operator test-fleet test-release $(if $(IS_ROOT),test-docker)
 
 # $(call stages,TARGETS): runs the targets in order, and prints the time of each.
 stages = @MAKE='$(MAKE)' hack/make/stages.sh $(1)

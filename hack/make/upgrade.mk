@@ -6,6 +6,7 @@
 UPGRADE_TAGS := e2e,upgrade
 # RELEASE selects one release by its version. Empty means every release.
 RELEASE ?=
+LATEST_RELEASE = $(shell ls test/releases/testdata | grep '^v' | sort -V | tail -n 1)
 
 .PHONY: release-binaries
 release-binaries:
@@ -15,6 +16,12 @@ release-binaries:
 test-upgrade: ENVIRONMENT_INPUTS += $(PODS_DIR)
 test-upgrade: test-deps pinned-binaries pod-binaries release-binaries ## Upgrade each released version to this checkout with clusterctl, under a running cluster (RELEASE= selects one)
 	$(call e2e,-tags $(UPGRADE_TAGS) -run '^TestUpgradeFromRelease_$(if $(RELEASE),/^$(RELEASE)$$)')
+	$(show_totals)
+
+.PHONY: test-capi-operator
+test-capi-operator: RELEASE = $(LATEST_RELEASE)
+test-capi-operator: test-deps suite-binaries release-binaries capi-operator-binaries ## Install and upgrade the providers with the Cluster API Operator, and run clusters
+	$(call e2e,-tags $(UPGRADE_TAGS) -count=1 -run '^TestClusterAPIOperator_')
 	$(show_totals)
 
 ##@ Release

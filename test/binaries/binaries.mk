@@ -94,8 +94,11 @@ demo-binaries-repo:
 	$(call build,.,the operator,capk3s-manager,.)
 
 # The tests run "make release" inside the test environment, where Go cannot download modules.
-release-test-inputs: $(KO)
+release-test-inputs: $(KO) crane
 	@go mod download && go -C hack/release-tools mod download
+
+.PHONY: crane
+crane:
 	$(call build,hack/release-tools,crane,crane,github.com/google/go-containerregistry/cmd/crane)
 
 test-binaries-repo:
@@ -159,7 +162,7 @@ $(VELERO_CRDS):
 	@source=$(call moduledir,github.com/vmware-tanzu/velero,../velero) && \
 		for crd in $$source/config/crd/v1/bases/*.yaml $$source/config/crd/v2alpha1/bases/*.yaml; do echo ---; cat $$crd; done > $@.tmp && mv $@.tmp $@
 
-include $(BINARIES)/conda.mk $(BINARIES)/oldest.mk $(BINARIES)/pods.mk
+include $(BINARIES)/capi-operator.mk $(BINARIES)/conda.mk $(BINARIES)/oldest.mk $(BINARIES)/pods.mk
 
 .PHONY: deps test-deps demo-deps demo-hosted-deps
 deps: ## Check for the system binaries that all suites need; as root, install them with apt

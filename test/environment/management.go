@@ -51,6 +51,8 @@ type ManagementOptions struct {
 	ClusterAPIK3s bool
 	// Turtles installs the operator in other namespaces, and issues its certificates as Rancher Turtles does.
 	Turtles bool
+	// ClusterAPIOperator, if not nil, installs the providers instead of clusterctl.
+	ClusterAPIOperator *ClusterAPIOperator
 	// Release, if not nil, is installed and run in place of the checkout's operator,
 	// which clusterctl then offers as an upgrade to OperatorVersion.
 	Release *releases.Build
@@ -104,6 +106,9 @@ type Management struct {
 	dir     string
 	ca      *authority
 
+	// capiOperator is nil unless the options ask for the Cluster API Operator.
+	capiOperator *Process
+
 	hostingMu sync.Mutex
 	// hosting is nil until StartHosting is called.
 	hosting *Hosting
@@ -137,6 +142,9 @@ func (w *Env) StartManagement(ctx context.Context, options ManagementOptions) (*
 	}
 	if options.Address == "" {
 		options.Address = ManagementAddress(1)
+	}
+	if options.ClusterAPIOperator != nil {
+		options.Install = installWithClusterAPIOperator
 	}
 	if options.Install == nil {
 		options.Install = installFromFiles
@@ -180,7 +188,7 @@ func (w *Env) StartManagement(ctx context.Context, options ManagementOptions) (*
 func (m *Management) Stop() {
 	m.stopHosting()
 	stopPods(m.Bootstrap, m.ControlPlane, m.Infrastructure, m.DockerProvider)
-	for _, process := range []*Process{m.Sandbox, m.Core, m.ControllerManager, m.APIServer, m.Etcd} {
+	for _, process := range []*Process{m.capiOperator, m.Sandbox, m.Core, m.ControllerManager, m.APIServer, m.Etcd} {
 		if process != nil {
 			process.Stop()
 		}

@@ -94,7 +94,7 @@ func (m *Management) newPod(ctx context.Context, key client.ObjectKey, more []st
 	}
 	// Release v0.1.0 has no webhook.
 	if len(spec.Volumes) > 0 {
-		if plan.certificate, err = m.serveWebhook(ctx, pod, deployment); err != nil {
+		if plan.certificate, err = m.serveWebhook(ctx, netip.AddrPortFrom(pod.Address, 9443), deployment); err != nil {
 			return nil, err
 		}
 	}

@@ -105,6 +105,9 @@ func (m *Management) install(ctx context.Context) error {
 	if err := m.options.Install(ctx, m); err != nil {
 		return err
 	}
+	if m.options.ClusterAPIOperator != nil {
+		return nil // That installation has its own variables, and has routed core's webhooks.
+	}
 	// clusterctl has passed the same variable to the operator.
 	hosted, _ := strconv.ParseBool(os.Getenv(HostedVariable))
 	if hosted && m.options.Release == nil && !m.options.ClusterAPIK3s {
@@ -241,14 +244,14 @@ func (m *Management) redirect(config *admissionv1.WebhookClientConfig) {
 }
 
 func (m *Management) webhookURL(path string) *string {
-	return new("https://" + net.JoinHostPort(m.options.Address, m.webhookPort()) + path)
+	return new("https://" + net.JoinHostPort(m.options.Address, fmt.Sprint(m.webhookPort())) + path)
 }
 
 // webhookPort follows from the address, since core listens on all of them: 9443
 // for the first management cluster, 9444 for the second.
-func (m *Management) webhookPort() string {
+func (m *Management) webhookPort() uint16 {
 	address := net.ParseIP(m.options.Address).To4()
-	return strconv.Itoa(9442 + int(address[3]))
+	return 9442 + uint16(address[3])
 }
 
 func (m *Management) startCore(ctx context.Context) error {
@@ -261,7 +264,7 @@ func (m *Management) startCore(ctx context.Context) error {
 		[]string{"POD_NAMESPACE=capi-system", "POD_NAME=capi-controller-manager", "POD_UID=00000000-0000-0000-0000-000000000000"},
 		append([]string{
 			"--kubeconfig=" + kubeconfig, "--leader-elect=false", "--feature-gates=ClusterTopology=true,MachinePool=true",
-			"--webhook-port=" + m.webhookPort(), "--webhook-cert-dir=" + m.path("webhook"),
+			fmt.Sprint("--webhook-port=", m.webhookPort()), "--webhook-cert-dir=" + m.path("webhook"),
 			"--health-addr=" + health, "--diagnostics-address=" + net.JoinHostPort(m.options.Address, "8081"), "--insecure-diagnostics",
 		}, m.options.CoreArgs...),
 		func(ctx context.Context) error {

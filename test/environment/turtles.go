@@ -6,6 +6,7 @@ import (
 	"context"
 	"fmt"
 	"net"
+	"net/netip"
 	"strings"
 
 	admissionv1 "k8s.io/api/admissionregistration/v1"
@@ -18,7 +19,7 @@ import (
 const needCertificate = "need-a-cert.cattle.io/secret-name"
 
 // installLikeTurtles installs the providers in the default namespaces of the Cluster API Operator's chart, and replaces their
-// Certificates as Turtles v0.27 does (internal/provider/wrangler.go). Turtles ignores the conversion webhooks of CRDs.
+// Certificates as Turtles v0.28 does (internal/provider/wrangler.go). Turtles ignores the conversion webhooks of CRDs.
 func (m *Management) installLikeTurtles(ctx context.Context, core, k3s string) error {
 	for _, args := range []string{
 		"--core=cluster-api:" + core + " --bootstrap=- --control-plane=-",
@@ -57,13 +58,15 @@ func (m *Management) installLikeTurtles(ctx context.Context, core, k3s string) e
 
 // issueLikeRancher creates the Secret that a Service requests, as Rancher does (wrangler's pkg/needacert), and writes it to folder.
 // It returns the CA bundle, or an error if the Deployment mounts a different Secret.
-func (m *Management) issueLikeRancher(ctx context.Context, service *corev1.Service, deployment *appsv1.Deployment, pod *Pod, folder string) ([]byte, error) {
+func (m *Management) issueLikeRancher(
+	ctx context.Context, service *corev1.Service, deployment *appsv1.Deployment, address netip.Addr, folder string,
+) ([]byte, error) {
 	name := deployment.Spec.Template.Spec.Volumes[0].Secret.SecretName
 	if service.Annotations[needCertificate] != name {
 		return nil, fmt.Errorf("the Pod cannot start, because no Service requests Secret %s", name)
 	}
 	// Unlike Rancher's, the certificate has the Pod's address, because the environment has no cluster DNS.
-	chain, key, err := cert.GenerateSelfSignedCertKey(service.Name+"."+service.Namespace+".svc", []net.IP{pod.Address.AsSlice()}, nil)
+	chain, key, err := cert.GenerateSelfSignedCertKey(service.Name+"."+service.Namespace+".svc", []net.IP{address.AsSlice()}, nil)
 	if err != nil {
 		return nil, err
 	}

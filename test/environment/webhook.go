@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/netip"
 	"path/filepath"
 	"strings"
 
@@ -23,7 +24,7 @@ import (
 // serveWebhook does for the webhook of a pod what cert-manager and the
 // controllers of Services do: it makes the certificate, has the API server trust it
 // and leads the Service to the pod. It returns the folder of the certificate.
-func (m *Management) serveWebhook(ctx context.Context, pod *Pod, deployment *appsv1.Deployment) (string, error) {
+func (m *Management) serveWebhook(ctx context.Context, endpoint netip.AddrPort, deployment *appsv1.Deployment) (string, error) {
 	namespace := deployment.Namespace
 	service := &corev1.Service{
 		Namespace: namespace, Name: strings.TrimSuffix(deployment.Name, "-controller-manager") + "-webhook-service",
@@ -34,9 +35,9 @@ func (m *Management) serveWebhook(ctx context.Context, pod *Pod, deployment *app
 	folder := m.path(filepath.Join("webhooks", namespace))
 	bundle, err := m.ca.pem, error(nil)
 	if m.options.Turtles {
-		bundle, err = m.issueLikeRancher(ctx, service, deployment, pod, folder)
+		bundle, err = m.issueLikeRancher(ctx, service, deployment, endpoint.Addr(), folder)
 	} else {
-		err = m.ca.writeServing(folder, service.Name+"."+namespace+".svc", pod.Address.AsSlice())
+		err = m.ca.writeServing(folder, service.Name+"."+namespace+".svc", endpoint.Addr().AsSlice())
 	}
 	if err != nil {
 		return "", err
@@ -66,8 +67,8 @@ func (m *Management) serveWebhook(ctx context.Context, pod *Pod, deployment *app
 	_, err = controllerutil.CreateOrUpdate(ctx, m.Client, slice, func() error {
 		slice.Labels = map[string]string{discoveryv1.LabelServiceName: service.Name}
 		slice.AddressType = discoveryv1.AddressTypeIPv4
-		slice.Endpoints = []discoveryv1.Endpoint{{Addresses: []string{pod.Address.String()}}}
-		slice.Ports = []discoveryv1.EndpointPort{{Name: new(service.Spec.Ports[0].Name), Port: new(int32(9443))}}
+		slice.Endpoints = []discoveryv1.Endpoint{{Addresses: []string{endpoint.Addr().String()}}}
+		slice.Ports = []discoveryv1.EndpointPort{{Name: new(service.Spec.Ports[0].Name), Port: new(int32(endpoint.Port()))}}
 		return nil
 	})
 	if err != nil {

@@ -38,6 +38,7 @@ func TestModules_ShareTheirDependenciesVersions(t *testing.T) {
 		except []string
 	}{
 		{module: "test/binaries/capi", like: "."},
+		{module: "test/binaries/capi-operator", like: ".", except: []string{"github.com/onsi/gomega"}},
 		{module: "test/k3s", like: "."},
 		{module: "test/k3s", like: "test/binaries/capi"},
 		{module: "hack/tools", like: ".", except: []string{"dario.cat/mergo"}},
