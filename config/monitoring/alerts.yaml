@@ -97,7 +97,7 @@ spec:
       for: 5m
       labels: {severity: critical}
       annotations:
-        summary: No machine can join cluster {{ $labels.namespace }}/{{ $labels.cluster_name }}, because it has no valid join token.
+        summary: The token Secret of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} is missing or has no valid join token.
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3stokenunavailable
     # The result omits the phase label, so that a change of phase does not reset the alert's timer.
     - alert: CAPK3sTokenRotationStuck
