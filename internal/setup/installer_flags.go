@@ -3,6 +3,7 @@ package setup
 import (
 	"cmp"
 	"maps"
+	"net"
 	"regexp"
 	"slices"
 	"strings"
@@ -77,11 +78,7 @@ func addInstallerFlags(fs *pflag.FlagSet, args []string) *installerFlags {
 
 // apply copies the parsed values into the options, and adds one warning for each flag that has no effect.
 func (f *installerFlags) apply(o *options) error {
-	// Both installers mean an endpoint without TLS or authentication, as Cluster API's former flag did.
-	if f.metricsAddr != "" {
-		o.manager.DiagnosticsAddress = f.metricsAddr
-		o.manager.InsecureDiagnostics = true
-	}
+	f.applyMetricsAddr(o)
 	// The Cluster API Operator writes the Lease as NAMESPACE/NAME.
 	if namespace, name, found := strings.Cut(o.leaderElectionID, "/"); found {
 		o.leaderElectionNamespace, o.leaderElectionID = namespace, name
@@ -105,6 +102,24 @@ func (f *installerFlags) apply(o *options) error {
 		o.kindConcurrency[kind] = concurrency
 	}
 	return nil
+}
+
+// applyMetricsAddr moves the diagnostics endpoint. Both installers mean an endpoint without TLS or authentication, but it has the names
+// and conditions of all clusters, so only a loopback address is served in that way.
+func (f *installerFlags) applyMetricsAddr(o *options) {
+	if f.metricsAddr == "" {
+		return
+	}
+	o.manager.DiagnosticsAddress = f.metricsAddr
+	host, _, _ := net.SplitHostPort(f.metricsAddr) // The server reports an invalid address.
+	switch isLocal := host == "localhost" || net.ParseIP(host).IsLoopback(); {
+	case f.set.Changed("insecure-diagnostics") || f.metricsAddr == "0":
+	case isLocal:
+		o.manager.InsecureDiagnostics = true
+	default:
+		o.warnings = append(o.warnings, "Serving the metrics at "+f.metricsAddr+" with TLS and authentication, because that address is not a loopback address. "+
+			"To serve them to every client, add --insecure-diagnostics")
+	}
 }
 
 // controllerFor returns the options of the controller for a kind that has its own concurrency flag.

@@ -81,8 +81,10 @@ func TestParseFlags_ServesInsecureMetricsOnlyAtARequestedAddress(t *testing.T) {
 	}{
 		"":                     {":8443", true},
 		"--metrics-bind-addr=": {":8443", true},
-		"--metrics-addr=127.0.0.1:8080 --diagnostics-address=:8443": {"127.0.0.1:8080", false},
-		"--insecure-diagnostics=false --metrics-bind-addr=:8080":    {":8080", false},
+		"--metrics-addr=127.0.0.1:8080 --diagnostics-address=:8443":  {"127.0.0.1:8080", false},
+		"--metrics-bind-addr=:8080":                                  {":8080", true},
+		"--insecure-diagnostics --metrics-bind-addr=:8080":           {":8080", false},
+		"--insecure-diagnostics=false --metrics-addr=127.0.0.1:8080": {"127.0.0.1:8080", true},
 	} {
 		_, diagnostics, err := serverOptions(mustParse(t, args))
 		require.NoError(t, err)
