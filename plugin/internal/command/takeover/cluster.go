@@ -34,6 +34,7 @@ func planCluster(ctx context.Context, s *target.Scope, now time.Time) (*clusterT
 		Namespace: s.Cluster.Namespace, Cluster: s.Cluster.Name, ControlPlane: s.KThrees().Name, Version: s.KThrees().Spec.Version,
 		Paused: annotations.IsPaused(s.Cluster, s.KThrees()), Replaced: []string{}, Findings: []finding{},
 	}
+	result.applyTopology(s.Cluster, &s.KThrees().Spec)
 	for i := range machines {
 		machine := &machines[i]
 		if _, server := machine.Labels[clusterv1.MachineControlPlaneLabel]; !server {
