@@ -41,6 +41,8 @@ func TestDocs_CommandsForTheTokenRun(t *testing.T) {
 		shellBlocks(t, "../../docs/backup.md"),
 		shellBlocks(t, "../../docs/disaster-recovery.md"),
 	)
+	// These commands need the operator. The group "supplied" of TestReal runs them.
+	commands = slices.DeleteFunc(commands, func(command string) bool { return strings.Contains(command, "kubectl delete secret my-cluster-token") })
 	require.Len(t, commands, 9, "a command was added: what does it need here?")
 	for i, command := range commands {
 		switch i {

@@ -26,7 +26,7 @@ var foreignKinds = []string{
 	"kind.x-k8s.io/v1alpha4 Cluster", "velero.io/v1 Backup", "velero.io/v1 Restore", "kustomize.toolkit.fluxcd.io/v1 Kustomization",
 	"operator.cluster.x-k8s.io/v1alpha2 BootstrapProvider", "operator.cluster.x-k8s.io/v1alpha2 ControlPlaneProvider",
 	"turtles-capi.cattle.io/v1alpha1 CAPIProvider", "turtles-capi.cattle.io/v1alpha1 ClusterctlConfig",
-	"cert-manager.io/v1 Issuer", "cert-manager.io/v1 Certificate",
+	"cert-manager.io/v1 Issuer", "cert-manager.io/v1 Certificate", "external-secrets.io/v1 ExternalSecret",
 }
 
 // The API server must accept every manifest in the documentation with strict field validation. A YAML block that is not a
