@@ -135,6 +135,8 @@ func (l *State) controlPlaneProblem() *delay {
 	for _, condition := range []string{controlplanev1.SpecValidCondition, controlplanev1.TokenAvailableCondition, controlplanev1.CertificatesAvailableCondition} {
 		switch cause := causeOf(controlPlane, condition); {
 		case !conditions.IsFalse(controlPlane, condition):
+		case conditions.GetReason(controlPlane, condition) == controlplanev1.SettingsIgnoredReason:
+			// The spec has only warnings, which stop nothing.
 		case slices.Contains(passingKeyStates, conditions.GetReason(controlPlane, condition)):
 			return &delay{Reason: "the operator has not verified the token and the CAs yet", Cause: cause}
 		default:

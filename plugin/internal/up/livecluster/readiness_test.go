@@ -24,3 +24,15 @@ func TestControlPlaneProblem_IgnoresARetiredServer(t *testing.T) {
 	}}
 	assert.Empty(t, live.controlPlaneProblem())
 }
+
+func TestControlPlaneProblem_IgnoresWarningsAboutTheSpec(t *testing.T) {
+	t.Parallel()
+	live := &State{Scope: &target.Scope{Cluster: &clusterv1.Cluster{}, ControlPlane: target.NewControlPlane(target.KindControlPlane)}}
+	live.KThrees().Status.Conditions = []metav1.Condition{
+		{Type: controlplanev1.SpecValidCondition, Status: metav1.ConditionFalse, Reason: controlplanev1.SettingsIgnoredReason},
+	}
+	assert.Empty(t, live.controlPlaneProblem())
+
+	live.KThrees().Status.Conditions[0].Reason = controlplanev1.SpecInvalidReason
+	assert.NotEmpty(t, live.controlPlaneProblem())
+}
