@@ -8,10 +8,10 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/controllers/external"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
 )
 
 // provisionedStatus has the fields of both Cluster API contracts. The API server prunes a field that a kind does not have.
@@ -28,9 +28,10 @@ func (r *Reconciler) provisionInfrastructure(ctx context.Context, s *scope) erro
 	if s.servedUID == "" || !s.record.Served || infrastructureProvisioned(s.cluster) {
 		return nil
 	}
-	infrastructure, err := external.GetObjectFromContractVersionedRef(ctx, r.Client, s.cluster.Spec.InfrastructureRef, s.cluster.Namespace)
-	if err != nil || infrastructure.GetAnnotations()[clusterv1.ManagedByAnnotation] != controlplanev1.InfrastructureManager {
-		return client.IgnoreNotFound(err)
+	ref := s.cluster.Spec.InfrastructureRef
+	infrastructure, err := machines.ReadInfraObject(ctx, r.Client, r.APIReader, ref, s.cluster.Namespace)
+	if infrastructure == nil || infrastructure.GetAnnotations()[clusterv1.ManagedByAnnotation] != controlplanev1.InfrastructureManager {
+		return err
 	}
 	endpoint, err := json.Marshal(map[string]map[string]clusterv1.APIEndpoint{"spec": {"controlPlaneEndpoint": s.spec().ControlPlaneEndpoint}})
 	if err == nil {
@@ -40,7 +41,7 @@ func (r *Reconciler) provisionInfrastructure(ctx context.Context, s *scope) erro
 		err = r.Client.Status().Patch(ctx, infrastructure, client.RawPatch(types.MergePatchType, []byte(provisionedStatus)))
 	}
 	if err != nil {
-		return fmt.Errorf("marking %s %s as provisioned: %w", infrastructure.GetKind(), infrastructure.GetName(), err)
+		return fmt.Errorf("marking %s %s as provisioned: %w", ref.Kind, ref.Name, machines.WithRoleAdvice(err, ref.APIGroup))
 	}
 	return nil
 }

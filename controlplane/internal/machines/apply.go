@@ -98,7 +98,7 @@ func (w *Writer) applyMetadata(ctx context.Context, current client.Object) error
 	u.SetLabels(labels)
 	u.SetAnnotations(annotations)
 	if err := w.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(u), client.FieldOwner(manager), client.ForceOwnership); err != nil {
-		return fmt.Errorf("applying metadata to %s %s: %w", u.GetKind(), u.GetName(), err)
+		return fmt.Errorf("applying metadata to %s %s: %w", u.GetKind(), u.GetName(), WithRoleAdvice(err, u.GroupVersionKind().Group))
 	}
 	return nil
 }
@@ -258,6 +258,7 @@ func (w *Writer) OwnTemplate(ctx context.Context) error {
 	after := w.Template.DeepCopy()
 	after.SetOwnerReferences(util.EnsureOwnerRef(after.GetOwnerReferences(), owner))
 	if err := w.Client.Patch(ctx, after, client.MergeFromWithOptions(w.Template, client.MergeFromWithOptimisticLock{})); err != nil {
+		err = WithRoleAdvice(err, after.GroupVersionKind().Group)
 		return fmt.Errorf("adding Cluster %s as an owner of %s %s: %w", w.Cluster.Name, after.GetKind(), after.GetName(), err)
 	}
 	return nil

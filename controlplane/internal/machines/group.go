@@ -72,13 +72,13 @@ func Read(ctx context.Context, cache, apiReader client.Reader, cluster *clusterv
 		if config != nil {
 			g.Configs[name] = config
 		}
-		infra, err := readInfraObject(ctx, cache, apiReader, machine.Spec.InfrastructureRef, machine.Namespace)
+		infra, err := ReadInfraObject(ctx, cache, apiReader, machine.Spec.InfrastructureRef, machine.Namespace)
 		if infra != nil {
 			g.InfraMachines[name] = infra
 		}
 		g.InfraErr = errors.Join(g.InfraErr, err)
 	}
-	g.Template, err = readInfraObject(ctx, cache, apiReader, controlPlane.Spec.MachineTemplate.Spec.InfrastructureRef, controlPlane.Namespace)
+	g.Template, err = ReadInfraObject(ctx, cache, apiReader, controlPlane.Spec.MachineTemplate.Spec.InfrastructureRef, controlPlane.Namespace)
 	g.InfraErr = errors.Join(g.InfraErr, err)
 	return g, nil
 }
@@ -125,10 +125,10 @@ func readConfig(ctx context.Context, reader client.Reader, machine *clusterv1.Ma
 	return config, nil
 }
 
-// readInfraObject returns an infrastructure object, or nil if it does not exist. A cached read would block forever if the
+// ReadInfraObject returns an infrastructure object, or nil if it does not exist. A cached read would block forever if the
 // operator lacks permission to watch the kind. After one second it therefore falls back to the API server, which reports the
 // missing permission.
-func readInfraObject(
+func ReadInfraObject(
 	ctx context.Context, cache, apiReader client.Reader, ref clusterv1.ContractVersionedObjectReference, namespace string,
 ) (*unstructured.Unstructured, error) {
 	cached, cancel := context.WithTimeout(ctx, time.Second)
@@ -141,7 +141,7 @@ func readInfraObject(
 	case apierrors.IsNotFound(err):
 		return nil, nil
 	case err != nil:
-		return nil, fmt.Errorf("reading %s %s: %w", ref.Kind, ref.Name, err)
+		return nil, fmt.Errorf("reading %s %s: %w", ref.Kind, ref.Name, WithRoleAdvice(err, ref.APIGroup))
 	case object.GetNamespace() != namespace:
 		// A cluster-scoped object is shared between tenants and must not get this cluster's labels.
 		return nil, nil

@@ -47,7 +47,7 @@ func TestReadInfraObject_IgnoresAClusterScopedObject(t *testing.T) {
 			require.NoError(t, err)
 
 			ref := clusterv1.ContractVersionedObjectReference{APIGroup: kind.Group, Kind: kind.Kind, Name: "shared"}
-			object, err := readInfraObject(t.Context(), c, c, ref, "ns")
+			object, err := ReadInfraObject(t.Context(), c, c, ref, "ns")
 			require.NoError(t, err)
 			assert.Equal(t, tc.found, object != nil)
 		})

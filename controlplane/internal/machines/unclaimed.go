@@ -35,7 +35,7 @@ func (w *Writer) DeleteUnclaimed(ctx context.Context) error {
 		infra := &unstructured.UnstructuredList{}
 		infra.SetGroupVersionKind(kind)
 		if err := w.Client.List(ctx, infra, inNamespace, ours); err != nil {
-			return fmt.Errorf("listing %s: %w", kind.Kind, err)
+			return fmt.Errorf("listing %s: %w", kind.Kind, WithRoleAdvice(err, kind.Group))
 		}
 		for i := range infra.Items {
 			objects = append(objects, &infra.Items[i])

@@ -122,7 +122,7 @@ func (w *Writer) createInfraMachine(ctx context.Context, name string) (*unstruct
 		return nil, fmt.Errorf("generating an infrastructure machine from %s %s: %w", w.Template.GetKind(), w.Template.GetName(), err)
 	}
 	if err := w.Client.Create(ctx, infra, client.FieldOwner(fieldManager)); err != nil {
-		return nil, fmt.Errorf("creating %s %s: %w", infra.GetKind(), name, err)
+		return nil, fmt.Errorf("creating %s %s: %w", infra.GetKind(), name, WithRoleAdvice(err, infra.GroupVersionKind().Group))
 	}
 	return infra, nil
 }
