@@ -75,6 +75,7 @@ func specValidCondition(s *scope, rejected error) metav1.Condition {
 	add(controlplanev1.SpecInvalidReason, result.Errors...)
 	add(controlplanev1.SpecInvalidReason, encrypted.Errors...)
 	add(controlplanev1.ReplicasInvalidReason, replicasProblem(s)...)
+	add(controlplanev1.SettingsIgnoredReason, ignoredTaints(s)...)
 	add(controlplanev1.SettingsIgnoredReason, encrypted.Warnings...)
 	add(controlplanev1.SettingsIgnoredReason, result.Warnings...)
 	add(controlplanev1.SettingsIgnoredReason, releaseWarnings(s)...)
@@ -87,6 +88,16 @@ func specValidCondition(s *scope, rejected error) metav1.Condition {
 		c.Message = text.Bullets(problems)
 	}
 	return c
+}
+
+// ignoredTaints returns a warning if a feature gate keeps the taints of the machine template from the Machines.
+func ignoredTaints(s *scope) []string {
+	if len(s.ControlPlane.Spec.MachineTemplate.Spec.Taints) == 0 || s.AcceptsTaints() {
+		return nil
+	}
+	return []string{"machineTemplate.spec.taints is ignored, because the feature gate MachineTaintPropagation is disabled in the control plane " +
+		"provider. Enable the gate in this provider and in Cluster API, or use agentConfig.nodeTaints. " +
+		"See https://github.com/capk3s/capk3s/blob/main/docs/installation.md#enable-alpha-features"}
 }
 
 // releaseWarnings returns the known problems of spec.version that no joined server has run with.

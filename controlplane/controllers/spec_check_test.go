@@ -308,3 +308,14 @@ func TestReconcile_ChecksDropInFilesFromSecretsBeforeItCreatesAMachine(t *testin
 	assert.Len(t, f.listMachines(t), 1, "a warning blocks nothing")
 	assert.Contains(t, conditions.GetMessage(f.controlPlane, controlplanev1.SpecValidCondition), "K3s ignores provider-id from agentConfig.providerID")
 }
+
+func TestSpecValidCondition_NamesTheGateThatIgnoresTaints(t *testing.T) {
+	s := testScope(1)
+	s.ControlPlane.Spec.MachineTemplate.Spec.Taints = []clusterv1.MachineTaint{{Key: "a", Effect: corev1.TaintEffectNoSchedule}}
+	c := specValidCondition(s, nil)
+	assert.Equal(t, controlplanev1.SettingsIgnoredReason, c.Reason)
+	assert.Contains(t, c.Message, "machineTemplate.spec.taints is ignored, because the feature gate MachineTaintPropagation is disabled")
+
+	s.Machines["m0"].Spec.Taints = s.ControlPlane.Spec.MachineTemplate.Spec.Taints
+	assert.Equal(t, controlplanev1.SpecValidReason, specValidCondition(s, nil).Reason, "the taints of a cluster that was taken over are applied")
+}
