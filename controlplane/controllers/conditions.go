@@ -33,8 +33,7 @@ func computeConditions(s *scope, p *plan) []metav1.Condition {
 		credentials.IsolationCondition(),
 		etcdCondition(s),
 		snapshotsCondition(s),
-		machinesCondition(s, clusterv1.MachineReadyCondition, controlplanev1.MachinesReadyCondition,
-			clusterv1.NotReadyReason, clusterv1.ReadyUnknownReason, clusterv1.ReadyReason),
+		machinesReadyCondition(s),
 		machinesCondition(s, clusterv1.MachineUpToDateCondition, controlplanev1.MachinesUpToDateCondition,
 			clusterv1.NotUpToDateReason, clusterv1.UpToDateUnknownReason, clusterv1.UpToDateReason),
 		rollingOutCondition(s, p),
@@ -68,6 +67,22 @@ func notInitializedMessage(s *scope) string {
 
 func snapshotsCondition(s *scope) metav1.Condition {
 	return s.catalog().Condition(s.etcd(), s.isOutdated, notInitializedMessage(s))
+}
+
+// machinesReadyCondition begins with the Nodes that lack their provider IDs, which Cluster API reports as missing.
+func machinesReadyCondition(s *scope) metav1.Condition {
+	c := machinesCondition(s, clusterv1.MachineReadyCondition, controlplanev1.MachinesReadyCondition,
+		clusterv1.NotReadyReason, clusterv1.ReadyUnknownReason, clusterv1.ReadyReason)
+	var causes []string
+	for _, name := range machines.Names(s.Machines) {
+		if problem := providerIDMatches(s, s.Machines[name]); problem != nil {
+			causes = append(causes, problem.Message)
+		}
+	}
+	if len(causes) > 0 {
+		c.Message = strings.TrimSpace(text.Bullets(causes) + "\n" + c.Message)
+	}
+	return c
 }
 
 // machinesCondition aggregates a condition of the Machines into a condition of the control plane.

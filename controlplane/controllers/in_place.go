@@ -204,7 +204,7 @@ func (p *plan) describeUpdate(s *scope, machine *clusterv1.Machine) inplace.Inpu
 		})
 	}
 	if in.Unreachable = cmp.Or(failed(s, mayReachHost...)...); in.Unreachable == nil && s.etcd().NodeOf(machine) == nil {
-		in.Unreachable = refusal.New(machines.ServerNotReadyReason, "Waiting for Machine %s to have a Node", machine.Name)
+		in.Unreachable = cmp.Or(providerIDMatches(s, machine), refusal.New(machines.ServerNotReadyReason, "Waiting for Machine %s to have a Node", machine.Name))
 	}
 	in.Unstable = p.mayRestart(s, machine)
 	in.Unverified = updateVerified(s, machine)

@@ -126,6 +126,9 @@ func mayLoseServer(s *scope, machine *clusterv1.Machine) *refusal.Error {
 	case timedOut && view.NodeReady(machine):
 		// The MachineHealthCheck timed out although the Node is ready. After the management cluster is restored from a backup,
 		// the node startup timeout can expire before Cluster API has reconnected and set the nodeRef.
+		if problem := providerIDMatches(s, machine); problem != nil {
+			return deferred("%s", problem.Message)
+		}
 		return deferred("The server has a ready Node that Cluster API has not matched to the Machine yet. If this persists, compare their provider IDs")
 	case len(s.Machines) <= 1 && view.External:
 		return impossible("The Machine is the only server. Repair it, or delete the Machine to get a new server that uses the existing datastore")
@@ -167,7 +170,7 @@ func noOtherRemoval(s *scope) *refusal.Error {
 func noServerStarting(s *scope) *refusal.Error {
 	for _, name := range machines.Names(s.Machines) {
 		if machine := s.Machines[name]; !machine.Status.NodeRef.IsDefined() && !collections.IsUnhealthy(machine) {
-			return waitingForProvisioning(name)
+			return waitingForProvisioning(s, machine)
 		}
 	}
 	return nil

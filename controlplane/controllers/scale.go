@@ -109,7 +109,7 @@ func othersReady(s *scope, machine *clusterv1.Machine, outdated collections.Mach
 		case name == machine.Name:
 		case !other.Status.NodeRef.IsDefined():
 			// etcd rejects a new member while a voter is failing, so the new Machine is not the cause then.
-			return cmp.Or(view.NoAlarm(), view.NoMemberFailing(), waitingForProvisioning(name))
+			return cmp.Or(view.NoAlarm(), view.NoMemberFailing(), waitingForProvisioning(s, other))
 		case outdated.Has(machine) && !outdated.Has(other) && !view.NodeReady(other):
 			// A rollout waits for every up-to-date server, so that a broken spec cannot replace all working servers.
 			return cmp.Or(view.NoServerExiting(), refusal.New(machines.ServerNotReadyReason, "Waiting for the Node of the up-to-date Machine %s to become ready", name))

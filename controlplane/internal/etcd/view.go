@@ -4,6 +4,7 @@ package etcd
 
 import (
 	"cmp"
+	"maps"
 	"net/url"
 	"slices"
 	"strings"
@@ -68,6 +69,24 @@ func (v *View) NodeOf(machine *clusterv1.Machine) *corev1.Node {
 		sameProviderID := machine.Spec.ProviderID != "" && node.Spec.ProviderID == machine.Spec.ProviderID
 		sameMember := member != nil && member.Started() && k3s.EtcdMemberName(node) == member.Name
 		if sameProviderID || sameMember {
+			return node
+		}
+	}
+	return nil
+}
+
+// PresumedNodeOf is like [View.NodeOf], but also accepts a Node with the Machine's name or address that belongs to no other Machine.
+// That finds a Node without a provider ID even if there is no etcd member. Use it only for messages.
+func (v *View) PresumedNodeOf(machine *clusterv1.Machine) *corev1.Node {
+	if node := v.NodeOf(machine); node != nil {
+		return node
+	}
+	addresses := v.addressesOf(machine)
+	for _, name := range slices.Sorted(maps.Keys(v.Nodes)) {
+		node := v.Nodes[name]
+		sameAddress := slices.ContainsFunc(node.Status.Addresses, func(a corev1.NodeAddress) bool { return slices.Contains(addresses, a.Address) })
+		taken := len(v.Machines.Filter(func(other *clusterv1.Machine) bool { return v.NodeOf(other) == node })) > 0
+		if !taken && (name == machine.Name || sameAddress) {
 			return node
 		}
 	}

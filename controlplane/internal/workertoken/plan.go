@@ -126,7 +126,7 @@ func planJoining(machine *clusterv1.Machine, s state, reopenedUntil, now time.Ti
 		s.Expires = reopenedUntil
 	}
 	if !s.Expires.After(now) {
-		return plan{s, blocked(bootstrapv1.JoinTokenExpiredReason, "The join token has expired, because the Node did not join in time. "+
+		return plan{s, blocked(bootstrapv1.JoinTokenExpiredReason, "The join token has expired, because the Node did not join in time, or lacks its provider ID. "+
 			"Delete the Machine so that it is replaced, or reopen the token for 15 minutes: %s", reopenCommand(machine))}
 	}
 	result := ready(bootstrapv1.JoinTokenValidReason, "The join token is valid, and will be revoked when the Node has joined")
