@@ -130,6 +130,13 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		controlPlane.Status.ObservedGeneration = controlPlane.Generation
 	}
 	r.states.Of(cluster, controlPlane).ReportError(controlPlane, reconcileErr, r.now())
+	lifecycle.ReportProgress(controlPlane, nil)
+	if machines.LacksRole(reconcileErr) {
+		// No watch reports a new role, and the backoff after errors grows to 16 minutes.
+		ctrl.LoggerFrom(ctx).Error(reconcileErr, "Waiting for permissions on the infrastructure provider's objects")
+		result.RequeueAfter = min(cmp.Or(result.RequeueAfter, slowPoll), slowPoll)
+		reconcileErr = nil
+	}
 	err = errors.Join(reconcileErr, r.writeStatus(ctx, before, controlPlane))
 	// This step is last, because Cluster API falls back to its own limit if the time has passed when Reconcile returns.
 	if memory := r.states.Lookup(req.NamespacedName); err == nil && memory != nil && memory.inBurst(r.now()) {

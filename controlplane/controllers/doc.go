@@ -45,6 +45,8 @@
 //	act.go             writes the plan
 //	status.go          reports the status and events
 //	conditions.go      computes the conditions
+//	stall.go           finds the blockers that need a change by the user
+//	provider_id.go     explains a Node that Cluster API cannot match to its Machine
 //	etcd_status.go     reports the health of etcd
 //	etcd_metrics.go    exports the size and the alarms of etcd
 //	delete.go          hands over the servers of a deleted control plane, or deletes them with the Cluster

@@ -171,7 +171,8 @@ func planRequeue(s *scope, p *plan) {
 	for _, refused := range s.credentials.Refusals() {
 		p.requeue(cmp.Or(refused.RetryAfter, slowPoll))
 	}
-	if bootstrapDataRenders(s) != nil {
+	invalidDropIn := len(s.dropIns) > 0 && specAccepted(s) != nil
+	if bootstrapDataRenders(s) != nil || invalidDropIn {
 		// The user's Secrets are not watched.
 		p.requeue(slowPoll)
 	}

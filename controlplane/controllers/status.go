@@ -49,6 +49,7 @@ func (r *Reconciler) report(ctx context.Context, s *scope, p *plan) error {
 	}
 	r.reportRestore(s, p)
 	r.reportInPlaceUpdate(s, p)
+	lifecycle.SetStalled(s.ControlPlane, stall(s, p))
 	return err
 }
 
@@ -115,6 +116,7 @@ func (r *Reconciler) reportOwnershipConflict(s *scope, reason, message string) {
 	conditions.Set(s.ControlPlane, condition(controlplanev1.TokenAvailableCondition, metav1.ConditionUnknown, reason, message))
 	conditions.Set(s.ControlPlane, condition(controlplanev1.CertificatesAvailableCondition, metav1.ConditionUnknown, reason, message))
 	conditions.Set(s.ControlPlane, condition(controlplanev1.AvailableCondition, metav1.ConditionFalse, reason, message))
+	lifecycle.SetStalled(s.ControlPlane, nil)
 }
 
 // reportReplicas sets the selector and the replica counters from the Machines' conditions.

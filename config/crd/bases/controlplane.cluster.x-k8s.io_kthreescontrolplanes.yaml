@@ -3107,6 +3107,8 @@ spec:
                 server token; set it on the workers' KThreesConfigTemplate
               rule: self.?kthreesConfigSpec.?joinToken.orValue('Shared') != 'PerMachine'
           status:
+            default:
+              observedGeneration: -1
             minProperties: 1
             properties:
               availableReplicas:
@@ -3221,7 +3223,7 @@ spec:
                 type: object
               observedGeneration:
                 format: int64
-                minimum: 1
+                minimum: -1
                 type: integer
               readyReplicas:
                 format: int32
@@ -6366,6 +6368,8 @@ spec:
                 server token; set it on the workers' KThreesConfigTemplate
               rule: self.?kthreesConfigSpec.?joinToken.orValue('Shared') != 'PerMachine'
           status:
+            default:
+              observedGeneration: -1
             description: status is the observed state of the control plane.
             minProperties: 1
             properties:
@@ -6510,10 +6514,11 @@ spec:
                 - time
                 type: object
               observedGeneration:
-                description: observedGeneration is the latest generation that was
-                  reconciled successfully.
+                description: |-
+                  observedGeneration is the latest generation that was reconciled successfully, or found to be stalled. It is -1 before the
+                  first reconcile, and unset while a pause delays a change.
                 format: int64
-                minimum: 1
+                minimum: -1
                 type: integer
               readyReplicas:
                 description: readyReplicas is the number of Machines whose Ready condition

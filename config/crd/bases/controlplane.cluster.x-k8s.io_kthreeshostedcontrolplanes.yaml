@@ -1578,6 +1578,8 @@ spec:
                 || !self.?service.?nodePort.hasValue() || self.controlPlaneEndpoint.?port
                 == self.?service.?nodePort'
           status:
+            default:
+              observedGeneration: -1
             description: status is the observed state of the control plane.
             minProperties: 1
             properties:
@@ -1697,10 +1699,11 @@ spec:
                     type: boolean
                 type: object
               observedGeneration:
-                description: observedGeneration is the latest generation that was
-                  reconciled successfully.
+                description: |-
+                  observedGeneration is the latest generation that was reconciled successfully, or found to be stalled. It is -1 before the
+                  first reconcile, and unset while a pause delays a change.
                 format: int64
-                minimum: 1
+                minimum: -1
                 type: integer
               readyReplicas:
                 description: readyReplicas is the number of ready Pods.

@@ -67,13 +67,22 @@ const (
 	// ReconciledCondition is false while the operator keeps failing with an error, which is in its message. It is absent otherwise.
 	ReconciledCondition = "Reconciled"
 
+	// ReconcilingCondition is true until the control plane matches its spec and is healthy, with the reason and the message of
+	// the condition that it waits for. It is absent otherwise, and during a pause. Helm and Flux wait while it is true.
+	ReconcilingCondition = "Reconciling"
+
+	// StalledCondition replaces ReconcilingCondition if the spec cannot be reached without a change by the user. It is absent
+	// otherwise. Helm and Flux fail if it is true, so an object that is only missing never sets it.
+	StalledCondition = "Stalled"
+
 	// DeletingCondition is true while the control plane is being deleted.
 	DeletingCondition = clusterv1.DeletingCondition
 )
 
 // ResourcesReadyCondition is true when the Services, the claim, the StatefulSet and the other objects of a
 // KThreesHostedControlPlane match its spec. That kind also has the conditions Available, Initialized, TokenAvailable,
-// CertificatesAvailable, CertificatesIsolated, SpecValid, RollingOut, ScalingUp, ScalingDown, Reconciled and Deleting.
+// CertificatesAvailable, CertificatesIsolated, SpecValid, RollingOut, ScalingUp, ScalingDown, Reconciled, Reconciling, Stalled
+// and Deleting.
 const ResourcesReadyCondition = "ResourcesReady"
 
 // These condition reasons are specific to KThreesHostedControlPlane.
@@ -221,6 +230,11 @@ const (
 	// SettingsIgnoredReason means that some settings in the spec will not work as intended, for example because a name is
 	// misspelled.
 	SettingsIgnoredReason = "SettingsIgnored"
+
+	// WaitingForClusterReason means that no Cluster owns the control plane yet.
+	WaitingForClusterReason = "WaitingForCluster"
+	// SpecNotObservedReason means that the operator has not reconciled the latest spec yet.
+	SpecNotObservedReason = "SpecNotObserved"
 
 	// InitializedReason and NotInitializedReason are used when the Initialized condition is true and false, respectively.
 	InitializedReason    = "Initialized"

@@ -204,9 +204,10 @@ type KThreesControlPlaneStatus struct {
 	// +kubebuilder:validation:MaxLength=256
 	Version string `json:"version,omitempty"`
 
-	// observedGeneration is the latest generation that was reconciled successfully.
+	// observedGeneration is the latest generation that was reconciled successfully, or found to be stalled. It is -1 before the
+	// first reconcile, and unset while a pause delays a change.
 	// +optional
-	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Minimum=-1
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
 	// lastRemediation describes the most recent remediation of an unhealthy Machine.
@@ -289,6 +290,7 @@ type KThreesControlPlane struct {
 
 	// status is the observed state of the control plane.
 	// +optional
+	// +kubebuilder:default={observedGeneration:-1}
 	Status KThreesControlPlaneStatus `json:"status,omitempty,omitzero"`
 }
 
@@ -300,6 +302,16 @@ func (c *KThreesControlPlane) GetConditions() []metav1.Condition {
 // SetConditions replaces the conditions of the KThreesControlPlane.
 func (c *KThreesControlPlane) SetConditions(conditions []metav1.Condition) {
 	c.Status.Conditions = conditions
+}
+
+// GetObservedGeneration returns status.observedGeneration.
+func (c *KThreesControlPlane) GetObservedGeneration() int64 {
+	return c.Status.ObservedGeneration
+}
+
+// SetObservedGeneration sets status.observedGeneration. Zero removes the field.
+func (c *KThreesControlPlane) SetObservedGeneration(generation int64) {
+	c.Status.ObservedGeneration = generation
 }
 
 // +kubebuilder:object:root=true

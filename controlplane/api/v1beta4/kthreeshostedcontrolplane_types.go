@@ -84,9 +84,10 @@ type KThreesHostedControlPlaneStatus struct {
 	// +kubebuilder:validation:MaxLength=256
 	Version string `json:"version,omitempty"`
 
-	// observedGeneration is the latest generation that was reconciled successfully.
+	// observedGeneration is the latest generation that was reconciled successfully, or found to be stalled. It is -1 before the
+	// first reconcile, and unset while a pause delays a change.
 	// +optional
-	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Minimum=-1
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
 	// inheritedNetwork is a copy of the Cluster's spec.clusterNetwork values, taken when the cluster was created. They apply to the
@@ -134,6 +135,7 @@ type KThreesHostedControlPlane struct {
 
 	// status is the observed state of the control plane.
 	// +optional
+	// +kubebuilder:default={observedGeneration:-1}
 	Status KThreesHostedControlPlaneStatus `json:"status,omitempty,omitzero"`
 }
 
@@ -145,6 +147,16 @@ func (c *KThreesHostedControlPlane) GetConditions() []metav1.Condition {
 // SetConditions replaces the conditions of the KThreesHostedControlPlane.
 func (c *KThreesHostedControlPlane) SetConditions(conditions []metav1.Condition) {
 	c.Status.Conditions = conditions
+}
+
+// GetObservedGeneration returns status.observedGeneration.
+func (c *KThreesHostedControlPlane) GetObservedGeneration() int64 {
+	return c.Status.ObservedGeneration
+}
+
+// SetObservedGeneration sets status.observedGeneration. Zero removes the field.
+func (c *KThreesHostedControlPlane) SetObservedGeneration(generation int64) {
+	c.Status.ObservedGeneration = generation
 }
 
 // +kubebuilder:object:root=true

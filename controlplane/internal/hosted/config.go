@@ -36,6 +36,9 @@ type serverConfig struct {
 
 	// problems keep the servers from being changed. warnings do not.
 	problems, warnings []string
+
+	// fromSecrets lists the problems that a new or changed Secret can correct.
+	fromSecrets []string
 }
 
 // readConfig reads the Secrets that the spec references, and checks everything that the CRD cannot. stored is the data of the
@@ -48,11 +51,14 @@ func (r *Reconciler) readConfig(ctx context.Context, s *scope, stored map[string
 		return err
 	}
 	c := serverConfig{Server: server, problems: s.checkSpec(r.PodOptions.ServiceAnnotations)}
-	if problem != nil {
+	if problem == nil {
+		c.fromSecrets = speccheck.HostedContent(server)
+	} else if _, withoutSecrets := rendered.Check(spec, s.spec().Version); withoutSecrets != nil && withoutSecrets.Error() == problem.Error() {
 		c.problems = append(c.problems, problem.Error())
 	} else {
-		c.problems = append(c.problems, speccheck.HostedContent(server)...)
+		c.fromSecrets = []string{problem.Error()}
 	}
+	c.problems = append(c.problems, c.fromSecrets...)
 	addresses, _ := s.addresses() // The plan reports a missing address.
 	result := speccheck.Hosted{Spec: spec, Version: s.spec().Version, Endpoint: endpoint, Addresses: addresses}.Check(s.runningServers(stored))
 	c.problems = slices.Compact(append(c.problems, result.Errors...))
@@ -123,6 +129,11 @@ func (s *scope) releaseWarnings() []string {
 // Services may correct it.
 func (c *serverConfig) allowsServices() bool {
 	return !slices.ContainsFunc(c.problems, func(problem string) bool { return !strings.HasPrefix(problem, speccheck.HostedAddress) })
+}
+
+// isInSpec reports whether a problem needs a change of the spec. The others can end when a Secret or a Service's address arrives.
+func (c *serverConfig) isInSpec(problem string) bool {
+	return !slices.Contains(c.fromSecrets, problem) && !strings.HasPrefix(problem, speccheck.HostedAddress)
 }
 
 // checkSpec compares the spec with the Cluster, the running servers and the annotations that the administrator allows.

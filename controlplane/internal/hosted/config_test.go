@@ -21,6 +21,7 @@ func TestDecide_CreatesNoServerWithAnAddressOfTheWrongFamily(t *testing.T) {
 		"but the first range of serverConfig.serviceCidr is IPv4")
 	assert.Equal(t, controlplanev1.SpecInvalidReason, s.config.verdict().Reason)
 	assert.True(t, s.config.allowsServices(), "an annotation may request a different address")
+	assert.False(t, s.config.isInSpec(s.config.problems[0]), "the load balancer may add an address")
 
 	balancer.Ingress = append(balancer.Ingress, corev1.LoadBalancerIngress{IP: "192.0.2.10"})
 	p := s.replan(t)

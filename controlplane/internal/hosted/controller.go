@@ -170,6 +170,11 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if apierrors.IsConflict(err) || errors.Is(err, errStale) {
 		return ctrl.Result{RequeueAfter: staleRetry}, nil
 	}
+	if machines.LacksRole(err) {
+		// No watch reports a new role, and the backoff after errors grows to 16 minutes.
+		ctrl.LoggerFrom(ctx).Error(err, "Waiting for permissions on the infrastructure provider's objects")
+		return ctrl.Result{RequeueAfter: poll}, nil
+	}
 	if err != nil {
 		return ctrl.Result{}, err
 	}
@@ -195,6 +200,7 @@ func (r *Reconciler) reconcileOwned(ctx context.Context, key client.ObjectKey) (
 	before := controlPlane.Status.DeepCopy()
 	after, err := r.reconcile(k3s.WithKubeconfigProxy(ctx, r.Client, client.ObjectKeyFromObject(cluster)), s)
 	s.memory.ReportError(controlPlane, err, s.now)
+	lifecycle.ReportProgress(controlPlane, s.serversReady())
 	return after, errors.Join(err, r.writeStatus(ctx, s, before))
 }
 
@@ -211,6 +217,7 @@ func (r *Reconciler) reconcile(ctx context.Context, s *scope) (time.Duration, er
 	}
 	if conflict := refusal.In(r.owner(s).CheckControlPlaneRef(s.cluster)); conflict != nil {
 		r.setConditions(s, warning(controlplanev1.AvailableCondition, conflict))
+		lifecycle.SetStalled(s.controlPlane, nil)
 		return 0, nil
 	}
 	if err := r.loadRecord(ctx, s); err != nil {

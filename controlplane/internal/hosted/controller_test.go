@@ -19,7 +19,7 @@ import (
 
 func TestReconcile_KeepsMemoryOnlyForControlPlanesOfItsShard(t *testing.T) {
 	scheme := runtime.NewScheme()
-	require.NoError(t, controlplanev1.AddToScheme(scheme))
+	require.NoError(t, errors.Join(controlplanev1.AddToScheme(scheme), clusterv1.AddToScheme(scheme)))
 	for label, want := range map[string]bool{"a": true, "b": false} {
 		controlPlane := &controlplanev1.KThreesHostedControlPlane{
 			Namespace: "default", Name: "c", Labels: map[string]string{clusterv1.WatchLabel: label},

@@ -13,6 +13,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
@@ -108,6 +109,27 @@ func (r *Reconciler) report(s *scope, p *plan, actErr error) {
 			sentences(fmt.Sprintf("Scaling up from %d to %d replicas", len(s.pods), s.replicas()), waiting)),
 		activity(controlplanev1.ScalingDownCondition, len(s.pods) > s.replicas(), fmt.Sprintf("Scaling down from %d to %d replicas", len(s.pods), s.replicas())),
 		activity(controlplanev1.DeletingCondition, false, ""))
+	lifecycle.SetStalled(s.controlPlane, s.stall())
+}
+
+// stall returns the problem that only the user can correct, or nil.
+func (s *scope) stall() *refusal.Error {
+	if available := conditions.Get(s.controlPlane, controlplanev1.AvailableCondition); available.Reason == controlplanev1.DataLostReason {
+		return refusal.New(available.Reason, "%s", available.Message)
+	}
+	if slices.ContainsFunc(s.config.problems, s.config.isInSpec) {
+		return s.config.verdict()
+	}
+	return s.claimDeleting()
+}
+
+// serversReady fails until the status has a ready server for each replica.
+func (s *scope) serversReady() *refusal.Error {
+	ready := int(ptr.Deref(s.controlPlane.Status.ReadyReplicas, 0))
+	if ready >= s.replicas() {
+		return nil
+	}
+	return refusal.Wait(clusterv1.NotReadyReason, "%s", sentences(fmt.Sprintf("%d of %d servers are ready", ready, s.replicas()), s.waitMessage(nil)))
 }
 
 // reportServers sets the replica counters and the versions.

@@ -11,6 +11,7 @@ import (
 	"k8s.io/client-go/tools/events"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
+	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/finalizers"
 	"sigs.k8s.io/cluster-api/util/labels"
 	"sigs.k8s.io/cluster-api/util/paused"
@@ -19,6 +20,14 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/backupmetrics"
 )
+
+// ControlPlane is a KThreesControlPlane or a KThreesHostedControlPlane.
+type ControlPlane interface {
+	paused.ConditionSetter
+
+	GetObservedGeneration() int64
+	SetObservedGeneration(int64)
+}
 
 // Start holds what [Start.Read] needs from a reconciler.
 type Start struct {
@@ -39,7 +48,7 @@ type Start struct {
 
 // Read reads a control plane, adds its finalizer and its Paused condition, and returns its Cluster. The Cluster is nil if the
 // reconcile must end.
-func (s Start) Read(ctx context.Context, key client.ObjectKey, controlPlane paused.ConditionSetter) (*clusterv1.Cluster, error) {
+func (s Start) Read(ctx context.Context, key client.ObjectKey, controlPlane ControlPlane) (*clusterv1.Cluster, error) {
 	// The watch filter is checked here, because the watches of related objects, such as Secrets, do not apply it.
 	err := s.Client.Get(ctx, key, controlPlane)
 	filtered := s.WatchFilterValue != "" && !labels.HasWatchLabel(controlPlane, s.WatchFilterValue)
@@ -69,7 +78,7 @@ func (s Start) Read(ctx context.Context, key client.ObjectKey, controlPlane paus
 		return nil, fmt.Errorf("reading the Cluster of control plane %s: %w", key.Name, err)
 	case cluster == nil:
 		// A new or restored control plane has no owner Cluster until Cluster API sets the reference.
-		return nil, nil
+		return nil, s.reportUnowned(ctx, controlPlane)
 	}
 	if added, err := finalizers.EnsureFinalizer(ctx, s.Client, controlPlane, controlplanev1.Finalizer); err != nil || added {
 		return nil, err
@@ -78,6 +87,9 @@ func (s Start) Read(ctx context.Context, key client.ObjectKey, controlPlane paus
 		if end, err := s.BeforePause(cluster); err != nil || end {
 			return nil, err
 		}
+	}
+	if err := s.reportPause(ctx, controlPlane, annotations.IsPaused(cluster, controlPlane)); err != nil {
+		return nil, err
 	}
 	if isPaused, requeue, err := paused.EnsurePausedCondition(ctx, s.Client, cluster, controlPlane); err != nil || isPaused || requeue {
 		return nil, err
