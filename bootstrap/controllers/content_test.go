@@ -18,6 +18,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/test/envtest"
+	"github.com/capk3s/capk3s/test/kstatus"
 )
 
 // withSpec returns a fixture option that applies change to the config's spec.
@@ -210,6 +211,24 @@ func TestReconcile_RejectsInvalidContent(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestReconcile_FailsKStatusOnlyIfNoSecretCanCorrectTheSpec(t *testing.T) {
+	f := newFixture(t).complete().initialize()
+	config := f.machine("m", bootstrapv1.RoleJoin, withSpec(func(s *bootstrapv1.KThreesConfigSpec) {
+		s.Format, s.Ignition.AdditionalConfig = bootstrapv1.Ignition, "invalid"
+	}))
+	f.mustReconcile(config)
+	kstatus.Require(t, config, kstatus.Failed, "spec.ignition.additionalConfig")
+
+	env.Create(t, envtest.Secret(f.cluster, "registries", map[string]string{"yaml": "mirrors: invalid"}, opaque))
+	f.update(config, func() {
+		config.Spec = bootstrapv1.KThreesConfigSpec{}
+		config.Spec.AgentConfig.Registries.ContentFrom.Secret = bootstrapv1.SecretFileSource{Name: "registries", Key: "yaml"}
+	})
+	f.mustReconcile(config)
+	f.requireWaiting(config, bootstrapv1.InvalidConfigReason, "registries")
+	kstatus.Require(t, config, kstatus.InProgress, "registries")
 }
 
 // incompressible returns random bytes that do not compress.

@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/bootstrap/rendered"
 	"github.com/capk3s/capk3s/internal/cache/cachetrim"
 	"github.com/capk3s/capk3s/internal/spec/renewal"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -39,6 +40,7 @@ func (r *Reconciler) report(ctx context.Context, s *scope, original *bootstrapv1
 		setCondition(s.config, bootstrapv1.DataSecretAvailableCondition, metav1.ConditionFalse, bootstrapv1.InternalErrorReason,
 			"Reconciliation failed and will be retried. Check the controller logs for the error")
 	}
+	setStalled(s)
 	if summaryErr := setReady(s.config); summaryErr != nil {
 		return ctrl.Result{}, errors.Join(err, summaryErr)
 	}
@@ -74,6 +76,22 @@ func (r *Reconciler) setRefused(config *bootstrapv1.KThreesConfig, refused *refu
 		r.event(config, eventType, refused.Reason, "%s", refused.Message)
 	}
 	setCondition(config, bootstrapv1.DataSecretAvailableCondition, metav1.ConditionFalse, refused.Reason, refused.Message)
+}
+
+// setStalled sets the Stalled condition if the spec is invalid whatever its Secrets contain, and otherwise removes it.
+func setStalled(s *scope) {
+	available := conditions.Get(s.config, bootstrapv1.DataSecretAvailableCondition)
+	if available != nil && available.Reason == bootstrapv1.InvalidConfigReason {
+		check := rendered.CheckWorker
+		if s.owner.controlPlane {
+			check = rendered.Check
+		}
+		if _, err := check(&s.config.Spec, s.owner.version); err != nil {
+			setCondition(s.config, bootstrapv1.StalledCondition, metav1.ConditionTrue, available.Reason, available.Message)
+			return
+		}
+	}
+	conditions.Delete(s.config, bootstrapv1.StalledCondition)
 }
 
 // setAvailableCondition sets a condition to True with the reason Available.

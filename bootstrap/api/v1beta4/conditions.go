@@ -15,6 +15,10 @@ const (
 
 	// TokenAvailableCondition is true when the join token that the machine needs was found.
 	TokenAvailableCondition = "TokenAvailable"
+
+	// StalledCondition is true if no bootstrap data can be generated until the spec is corrected, and is absent otherwise. Helm and
+	// Flux fail if it is true.
+	StalledCondition = "Stalled"
 )
 
 // These are the reasons used in KThreesConfig conditions.
