@@ -38,8 +38,11 @@ func activityCell(status metav1.ConditionStatus) output.Cell {
 func conditionCell(c metav1.Condition) output.Cell {
 	switch c.Type {
 	case controlplanev1.RollingOutCondition, controlplanev1.UpdatingInPlaceCondition, controlplanev1.ScalingUpCondition, controlplanev1.ScalingDownCondition,
-		controlplanev1.RemediatingCondition, controlplanev1.WaitingForConsentCondition, controlplanev1.DeletingCondition, clusterv1.PausedCondition:
+		controlplanev1.RemediatingCondition, controlplanev1.WaitingForConsentCondition, controlplanev1.DeletingCondition, clusterv1.PausedCondition,
+		controlplanev1.ReconcilingCondition:
 		return activityCell(c.Status)
+	case controlplanev1.StalledCondition:
+		return output.Cell{Text: string(c.Status), Color: output.Red} // The condition is absent unless it is true.
 	case controlplanev1.InitializedCondition, controlplanev1.MachinesUpToDateCondition:
 		return progressCell(c.Status)
 	}

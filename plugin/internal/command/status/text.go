@@ -79,7 +79,16 @@ func (s *status) Text(w io.Writer) error {
 func (s *status) conditionsText(w io.Writer, palette output.Palette, seen output.SeenMessages) {
 	fmt.Fprintln(w)
 	palette.Line(w, "CONDITION", "STATUS", "REASON", "SINCE", "MESSAGE")
+	// Reconciling and Stalled are last, so that each message appears with the condition from which they copy it.
+	var details, summaries []metav1.Condition
 	for _, c := range s.Conditions {
+		if c.Type == controlplanev1.ReconcilingCondition || c.Type == controlplanev1.StalledCondition {
+			summaries = append(summaries, c)
+		} else {
+			details = append(details, c)
+		}
+	}
+	for _, c := range append(details, summaries...) {
 		first, others := "", seen.Next(c.Message)
 		if len(others) > 0 {
 			first, others = others[0], others[1:]

@@ -50,6 +50,9 @@ func readinessOf(machine *clusterv1.Machine) (metav1.ConditionStatus, string) {
 		return metav1.ConditionFalse, "Node " + machine.Status.NodeRef.Name + " has stopped reporting. Check that its host and K3s are running"
 	case conditions.IsTrue(machine, clusterv1.MachineReadyCondition):
 		return metav1.ConditionTrue, ""
+	case machine.Spec.ProviderID != "" && conditions.GetReason(machine, clusterv1.MachineNodeHealthyCondition) == clusterv1.MachineNodeDoesNotExistReason:
+		return statusOf(machine, clusterv1.MachineReadyCondition), "Waiting for a Node with the provider ID " + machine.Spec.ProviderID +
+			". If the Node has registered without it, see https://github.com/capk3s/capk3s/blob/main/docs/troubleshooting.md#a-node-lacks-its-provider-id"
 	}
 	return statusOf(machine, clusterv1.MachineReadyCondition), message(clusterv1.MachineReadyCondition)
 }
