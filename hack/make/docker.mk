@@ -63,7 +63,7 @@ test-faults: $(if $(IS_ROOT),real-inputs) ## Inject faults into operations on a 
 
 # RUNS is how often each operation is measured. CLUSTER_API_K3S_DIR has that provider's binaries, for a comparison.
 RUNS ?= 3
-bench-real: export override CLUSTER_API_K3S_DIR := $(abspath $(CLUSTER_API_K3S_DIR))
+test-real bench-real: export override CLUSTER_API_K3S_DIR := $(abspath $(CLUSTER_API_K3S_DIR))
 bench-real: $(if $(IS_ROOT),real-inputs) ## Measure each operation on a real K3s, and the operator's share of it, as root (K3S_DIR=, RUNS=3)
 	$(call docker_test,0,^TestBenchReal$$/^($(or $(GROUP),.*))$$,-v -bench.runs=$(RUNS))
 

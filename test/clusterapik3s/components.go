@@ -16,14 +16,17 @@ import (
 )
 
 // Version is that of the provider.
-const Version = "v0.3.1"
+const Version = "v0.6.0"
 
 // metadata is the provider's list of release series.
 const metadata = `apiVersion: clusterctl.cluster.x-k8s.io/v1alpha3
 kind: Metadata
 releaseSeries:
-- {major: 0, minor: 3, contract: v1beta1}
+- {major: 0, minor: 6, contract: v1beta1}
 `
+
+// componentFiles are the names of the two providers' files in a release.
+var componentFiles = map[string]string{"bootstrap": release.BootstrapComponents, "control-plane": release.ControlPlaneComponents}
 
 //go:embed components.yaml
 var components string
@@ -31,7 +34,7 @@ var components string
 // Repositories are what clusterctl installs the two providers from, by their names in its inventory.
 func Repositories() (map[string]release.Files, error) {
 	repositories := map[string]release.Files{}
-	for provider, file := range map[string]string{"bootstrap": release.BootstrapComponents, "control-plane": release.ControlPlaneComponents} {
+	for provider, file := range componentFiles {
 		group := strings.ReplaceAll(provider, "-", "") + ".cluster.x-k8s.io"
 		var manifests bytes.Buffer
 		manifests.WriteString(strings.ReplaceAll(components, "PROVIDER", provider))
@@ -47,6 +50,23 @@ func Repositories() (map[string]release.Files, error) {
 			fmt.Fprintf(&manifests, "---\n%s", manifest)
 		}
 		repositories[provider+"-k3s"] = release.Files{file: manifests.Bytes(), release.MetadataFile: []byte(metadata)}
+	}
+	return repositories, nil
+}
+
+// ReadRepositories is like [Repositories], but reads the files of a real release from a directory.
+func ReadRepositories(dir string) (map[string]release.Files, error) {
+	repositories := map[string]release.Files{}
+	for provider, file := range componentFiles {
+		files := release.Files{}
+		for _, name := range []string{file, release.MetadataFile} {
+			content, err := os.ReadFile(filepath.Join(dir, name))
+			if err != nil {
+				return nil, fmt.Errorf("reading a release of cluster-api-k3s: %w", err)
+			}
+			files[name] = content
+		}
+		repositories[provider+"-k3s"] = files
 	}
 	return repositories, nil
 }

@@ -36,7 +36,7 @@ spec:
     spec:
       containers:
       - name: manager
-        image: example.com/cluster-api-k3s/PROVIDER-controller:v0.3.1
+        image: example.com/cluster-api-k3s/PROVIDER-controller:v0.6.0
         volumeMounts:
         - name: cert
           mountPath: /tmp/k8s-webhook-server/serving-certs

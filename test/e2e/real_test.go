@@ -37,6 +37,7 @@ func TestReal(t *testing.T) {
 	t.Run("supplied", s.testSuppliedKeys)
 	t.Run("datastore", s.testDatastores)
 	t.Run("takeover", s.testTakeover)
+	t.Run("cluster-api-k3s", s.testRealClusterAPIK3s)
 	t.Run("restore-encryption", s.testRestoreAcrossEncryption)
 	t.Run("restore-worker", s.testWorkerAfterRestore)
 	t.Run("hosted", s.testHosted)

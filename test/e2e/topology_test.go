@@ -15,8 +15,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
@@ -189,6 +191,19 @@ func (c *cluster) awaitLabel(value string) {
 			if machine.Labels["test"] != value {
 				return fmt.Errorf("Machine %s has no label yet", machine.Name)
 			}
+		}
+		return nil
+	})
+}
+
+// awaitTopologyReconciled waits until the topology controller has applied the Cluster's latest spec without an error.
+func (c *cluster) awaitTopologyReconciled() {
+	c.t.Helper()
+	c.eventually("a reconciled topology", func(context.Context) error {
+		object := get(c, &clusterv1.Cluster{})
+		condition := conditions.Get(object, clusterv1.ClusterTopologyReconciledCondition)
+		if condition == nil || condition.Status != metav1.ConditionTrue || condition.ObservedGeneration != object.Generation {
+			return fmt.Errorf("generation %d has condition %v", object.Generation, condition)
 		}
 		return nil
 	})

@@ -3,8 +3,6 @@
 package e2e
 
 import (
-	"context"
-	"fmt"
 	"path/filepath"
 	"slices"
 	"testing"
@@ -12,10 +10,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util/conditions"
 
 	"github.com/capk3s/capk3s/test/releases"
 )
@@ -85,17 +81,4 @@ func (c *releasedCluster) clusterClass() []*unstructured.Unstructured {
 	}
 	slices.Reverse(objects) // The ClusterClass is created after its templates.
 	return objects
-}
-
-// awaitTopologyReconciled waits until the topology controller has applied the Cluster's latest spec without an error.
-func (c *releasedCluster) awaitTopologyReconciled() {
-	c.t.Helper()
-	c.eventually("a reconciled topology", func(context.Context) error {
-		object := get(c.cluster, &clusterv1.Cluster{})
-		condition := conditions.Get(object, clusterv1.ClusterTopologyReconciledCondition)
-		if condition == nil || condition.Status != metav1.ConditionTrue || condition.ObservedGeneration != object.Generation {
-			return fmt.Errorf("generation %d has condition %v", object.Generation, condition)
-		}
-		return nil
-	})
 }

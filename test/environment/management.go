@@ -49,6 +49,9 @@ type ManagementOptions struct {
 	// ClusterAPIK3s has clusterctl install cluster-api-k3s and not the operator,
 	// whose processes are left to the caller then.
 	ClusterAPIK3s bool
+	// ClusterAPIK3sDir has the files and binaries of the real cluster-api-k3s, for [Management.StartClusterAPIK3s]. If it is
+	// empty, ClusterAPIK3s installs a stand-in.
+	ClusterAPIK3sDir string
 	// Turtles installs the operator in other namespaces, and issues its certificates as Rancher Turtles does.
 	Turtles bool
 	// ClusterAPIOperator, if not nil, installs the providers instead of clusterctl.

@@ -83,7 +83,7 @@ func (m *Management) writeRepositories() error {
 	if !m.options.ClusterAPIK3s {
 		return nil
 	}
-	repositories, err := clusterapik3s.Repositories()
+	repositories, err := m.clusterAPIK3sRepositories()
 	if err != nil {
 		return err
 	}

@@ -32,7 +32,7 @@ func (m *Management) serveWebhook(ctx context.Context, endpoint netip.AddrPort, 
 	if err := m.Client.Get(ctx, client.ObjectKeyFromObject(service), service); err != nil {
 		return "", fmt.Errorf("reading the webhook's Service: %w", err)
 	}
-	folder := m.path(filepath.Join("webhooks", namespace))
+	folder := m.webhookFolder(namespace)
 	bundle, err := m.ca.pem, error(nil)
 	if m.options.Turtles {
 		bundle, err = m.issueLikeRancher(ctx, service, deployment, endpoint.Addr(), folder)
@@ -75,6 +75,11 @@ func (m *Management) serveWebhook(ctx context.Context, endpoint netip.AddrPort, 
 		return "", fmt.Errorf("leading Service %s to the pod: %w", service.Name, err)
 	}
 	return folder, nil
+}
+
+// webhookFolder returns the directory with the certificate of the webhook in a namespace.
+func (m *Management) webhookFolder(namespace string) string {
+	return m.path(filepath.Join("webhooks", namespace))
 }
 
 // trustAdmissionWebhooks adds the CA to the admission webhooks whose Service is in the namespace.
