@@ -7,16 +7,16 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/controlplane/internal/lifecycle"
 	"github.com/capk3s/capk3s/internal/operation/inplace"
 	"github.com/capk3s/capk3s/internal/spec/speccheck"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
 // stall returns why the control plane cannot reach its spec without a change by the user, or nil. It reads the conditions of this
-// reconcile. A missing Secret, template or role is not a stall, because the objects of a chart arrive in any order.
+// reconcile. A missing Secret, template or role is not a stall, because the objects of a chart arrive in any order. Nor is a
+// refused request, which can stay in the spec and would fail every later release.
 func stall(s *scope, p *plan) *refusal.Error {
-	return cmp.Or(invalidSpec(s), blockedVersion(p), stoppedUpdate(s, p), refusedRequest(s))
+	return cmp.Or(invalidSpec(s), blockedVersion(p), stoppedUpdate(s, p))
 }
 
 // causeIf returns the reason and the message of a condition if it has the given reason, or nil.
@@ -77,15 +77,4 @@ func stoppedUpdate(s *scope, p *plan) *refusal.Error {
 		}
 	}
 	return nil
-}
-
-// refusedRequest fails if only a refused restore or token rotation is left. Such a request blocks no other operation.
-func refusedRequest(s *scope) *refusal.Error {
-	if lifecycle.Unfinished(s.ControlPlane) != nil {
-		return nil
-	}
-	return cmp.Or(
-		causeIf(s, controlplanev1.RestoredCondition, controlplanev1.RestoreRefusedReason),
-		causeIf(s, controlplanev1.TokenAvailableCondition, controlplanev1.TokenRotationRefusedReason),
-	)
 }

@@ -96,7 +96,7 @@ func TestStall_FailsKStatusOnlyIfTheUserMustAct(t *testing.T) {
 		"no replicas":                       {changes{func(s *scope) { s.ControlPlane.Spec.Replicas = new(int32(0)) }}, kstatus.Failed, "spec.replicas is 0"},
 		"even replicas":                     {changes{func(s *scope) { s.ControlPlane.Spec.Replicas = new(int32(4)) }}, kstatus.InProgress, "Scaling up"},
 		"skipped version":                   {changes{func(s *scope) { s.ControlPlane.Spec.Version = "v1.38.0+k3s1" }}, kstatus.Failed, "cannot skip"},
-		"refused restore":                   {changes{refuseRestore}, kstatus.Failed, "servers run"},
+		"refused restore":                   {changes{refuseRestore}, kstatus.Current, ""},
 		"rollout despite a refused restore": {changes{refuseRestore, upgrade}, kstatus.InProgress, "Rolling out"},
 
 		"update in place":  {changes{inPlace}, kstatus.InProgress, "Rolling out"},

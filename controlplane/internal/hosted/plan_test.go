@@ -215,6 +215,14 @@ func TestState_AllowsNewKeysOnlyWithoutEvidenceOfACluster(t *testing.T) {
 	}
 }
 
+func TestStall_WaitsForAMissingClaim(t *testing.T) {
+	s := running(t, 1)
+	s.controlPlane.Status.Conditions = []metav1.Condition{{Type: controlplanev1.AvailableCondition, Reason: controlplanev1.DataLostReason}}
+	require.NotNil(t, s.stall(), "the claim has no data")
+	s.claim = nil
+	assert.Nil(t, s.stall())
+}
+
 func TestDecide_KeepsTheGuardIfTheRecordIsLost(t *testing.T) {
 	s := running(t, 3)
 	s.record = &initialization.Record{}

@@ -114,7 +114,9 @@ func (r *Reconciler) report(s *scope, p *plan, actErr error) {
 
 // stall returns the problem that only the user can correct, or nil.
 func (s *scope) stall() *refusal.Error {
-	if available := conditions.Get(s.controlPlane, controlplanev1.AvailableCondition); available.Reason == controlplanev1.DataLostReason {
+	// A restore can create the claim after the control plane.
+	claimMayArrive := s.usesSQLite() && s.claim == nil
+	if available := conditions.Get(s.controlPlane, controlplanev1.AvailableCondition); available.Reason == controlplanev1.DataLostReason && !claimMayArrive {
 		return refusal.New(available.Reason, "%s", available.Message)
 	}
 	if slices.ContainsFunc(s.config.problems, s.config.isInSpec) {

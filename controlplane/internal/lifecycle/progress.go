@@ -45,8 +45,8 @@ var unfinished = []metav1.Condition{
 	{Type: controlplanev1.MachinesReadyCondition, Status: metav1.ConditionUnknown},
 }
 
-// Unfinished returns the reason and the message of the first condition that shows an operation or a fault, or nil.
-func Unfinished(controlPlane conditions.Getter) *refusal.Error {
+// firstUnfinished returns the reason and the message of the first condition that shows an operation or a fault, or nil.
+func firstUnfinished(controlPlane conditions.Getter) *refusal.Error {
 	for _, state := range unfinished {
 		c := conditions.Get(controlPlane, state.Type)
 		if c == nil || c.Reason == controlplanev1.ScaledToZeroReason {
@@ -75,7 +75,7 @@ func ReportProgress(controlPlane ControlPlane, wait *refusal.Error) {
 		setAbnormal(controlPlane, controlplanev1.ReconcilingCondition, nil)
 		return
 	}
-	cause := cmp.Or(Unfinished(controlPlane), wait)
+	cause := cmp.Or(firstUnfinished(controlPlane), wait)
 	if cause == nil && controlPlane.GetObservedGeneration() != controlPlane.GetGeneration() {
 		cause = specNotObserved()
 	}
