@@ -126,12 +126,14 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 
 	before := controlPlane.DeepCopy()
 	result, reconcileErr := r.reconcile(ctx, cluster, controlPlane)
-	if reconcileErr == nil {
+	// A missing role is a wait. Helm prints its message only if the generation counts as observed.
+	lacksRole := machines.LacksRole(reconcileErr)
+	if reconcileErr == nil || lacksRole {
 		controlPlane.Status.ObservedGeneration = controlPlane.Generation
 	}
 	r.states.Of(cluster, controlPlane).ReportError(controlPlane, reconcileErr, r.now())
 	lifecycle.ReportProgress(controlPlane, nil)
-	if machines.LacksRole(reconcileErr) {
+	if lacksRole {
 		// No watch reports a new role, and the backoff after errors grows to 16 minutes.
 		ctrl.LoggerFrom(ctx).Error(reconcileErr, "Waiting for permissions on the infrastructure provider's objects")
 		result.RequeueAfter = min(cmp.Or(result.RequeueAfter, slowPoll), slowPoll)

@@ -46,7 +46,7 @@ func TestReconcile_NamesTheRoleForAForbiddenInfrastructureKind(t *testing.T) {
 		assert.Contains(t, conditions.GetMessage(f.controlPlane, conditionType),
 			`in the API group infrastructure.cluster.x-k8s.io, with the label k3s.controlplane.cluster.x-k8s.io/aggregate-to-manager: "true"`)
 	}
-	kstatus.Require(t, f.controlPlane, kstatus.InProgress, "")
+	kstatus.Require(t, f.controlPlane, kstatus.InProgress, "Create a ClusterRole")
 
 	f.Client = env.Client
 	f.run(t, 1)
