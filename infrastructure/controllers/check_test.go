@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/test/kstatus"
 	"github.com/capk3s/capk3s/test/sshserver"
 )
 
@@ -99,4 +100,26 @@ func TestFindEndpointHost_NamesADifferentHostOfThePool(t *testing.T) {
 		require.NoError(t, err)
 		assert.Equal(t, want, name, endpoint)
 	}
+}
+
+func TestProvider_DelaysKStatusOnlyUntilAHostIsChecked(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t)
+	f.addDisk(t, "spare")
+	spare, paused := f.addHost("spare"), f.addHost("paused")
+	f.patch(paused, func() { metav1.SetMetaDataAnnotation(&paused.ObjectMeta, clusterv1.PausedAnnotation, "") })
+	kstatus.Require(t, spare, kstatus.InProgress, "")
+	f.start()
+	for _, host := range []*infrav1.KThreesSSHHost{spare, paused} {
+		f.until(host, func() bool {
+			status, _ := kstatus.Of(t, host)
+			return status == kstatus.Current
+		})
+	}
+	assert.Equal(t, infrav1.HostAvailable, spare.Status.State)
+
+	f.patch(spare, func() { spare.Spec.Address = "missing" })
+	kstatus.Require(t, spare, kstatus.InProgress, "")
+	message := f.await(spare, infrav1.UnreachableReason)
+	kstatus.Require(t, spare, kstatus.InProgress, message)
 }

@@ -21,8 +21,11 @@ func (p *Provider) reconcileHost(ctx context.Context, key client.ObjectKey) (tim
 	s := &hostScope{host: &infrav1.KThreesSSHHost{}, now: time.Now()}
 	host := s.host
 	err := p.Client.Get(ctx, key, host)
-	if err != nil || !p.manages(host) || annotations.HasPaused(host) {
+	if err != nil || !p.manages(host) {
 		return 0, err
+	}
+	if annotations.HasPaused(host) {
+		return 0, p.reportPausedHost(ctx, host)
 	}
 	if s.machines, err = p.machinesOf(ctx, infrav1.HostKind, host); err != nil {
 		return 0, err
@@ -37,7 +40,11 @@ func (p *Provider) reconcileHost(ctx context.Context, key client.ObjectKey) (tim
 	}
 	if s.settled() {
 		// An unusable Secret ends the rest. The attempt below reports it, and makes no connection.
-		if _, err := p.readTarget(ctx, host); refusal.In(err) == nil {
+		switch _, err := p.readTarget(ctx, host); {
+		case err == nil:
+			// A release up to v0.10.0 has checked the host without setting this field.
+			return 0, p.patchStatus(ctx, host, func() { setObserved(host) })
+		case refusal.In(err) == nil:
 			return 0, err
 		}
 	}
@@ -48,6 +55,24 @@ func (p *Provider) reconcileHost(ctx context.Context, key client.ObjectKey) (tim
 		return 0, err
 	}
 	return p.contactHost(ctx, s)
+}
+
+// reportPausedHost removes an outdated status.observedGeneration, for which Helm and Flux would wait until the pause ends.
+func (p *Provider) reportPausedHost(ctx context.Context, host *infrav1.KThreesSSHHost) error {
+	if host.Status.ObservedGeneration == host.Generation {
+		return nil
+	}
+	return p.patchStatus(ctx, host, func() {
+		host.Status.ObservedGeneration = 0
+		// Without the condition, the status could become empty, and the API server would restore its default.
+		conditions.Set(host, metav1.Condition{Type: clusterv1.PausedCondition, Status: metav1.ConditionTrue, Reason: clusterv1.PausedReason})
+	})
+}
+
+// setObserved records that the status describes the current spec.
+func setObserved(host *infrav1.KThreesSSHHost) {
+	host.Status.ObservedGeneration = host.Generation
+	conditions.Delete(host, clusterv1.PausedCondition)
 }
 
 func (p *Provider) contactHost(ctx context.Context, s *hostScope) (time.Duration, error) {
@@ -68,6 +93,7 @@ func (p *Provider) contactHost(ctx context.Context, s *hostScope) (time.Duration
 	err := p.report(ctx, host, cmp.Or(result.problem, pendingDeletion(host, result)), func() {
 		host.Status.State = result.state
 		host.Status.Machine = result.claim.Machine
+		setObserved(host)
 		host.Status.ObservedRevision = ""
 		if failure == nil {
 			host.Status.ProviderID = report.Claim

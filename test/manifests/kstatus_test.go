@@ -28,6 +28,7 @@ func TestCRDs_MakeKStatusWaitForTheFirstReconcile(t *testing.T) {
 		{group + "v1beta2", "KThreesControlPlane", `{version: v1.36.3+k3s1, machineTemplate: {infrastructureRef: ` + oldRef + `}}`, kstatus.InProgress},
 		{group + "v1beta1", "KThreesControlPlane", `{version: v1.36.3+k3s1, infrastructureTemplate: ` + oldRef + `}`, kstatus.InProgress},
 		{group + "v1beta4", "KThreesHostedControlPlane", `{version: v1.36.3+k3s1}`, kstatus.InProgress},
+		{"infrastructure.cluster.x-k8s.io/v1alpha1", "KThreesSSHHost", `{pool: a, address: a, secretName: a}`, kstatus.InProgress},
 		{"infrastructure.cluster.x-k8s.io/v1alpha1", "KThreesSSHCluster", `{}`, kstatus.Current},
 	} {
 		t.Run(tt.kind+" "+tt.apiVersion, func(t *testing.T) {

@@ -129,6 +129,8 @@ spec:
             - secretName
             type: object
           status:
+            default:
+              observedGeneration: -1
             description: status is the observed state.
             properties:
               addresses:
@@ -161,7 +163,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               conditions:
-                description: conditions has the condition Ready.
+                description: conditions has the condition Ready, and Paused while
+                  a pause delays a check.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -254,6 +257,13 @@ spec:
                   the host.
                 maxLength: 253
                 type: string
+              observedGeneration:
+                description: |-
+                  observedGeneration is the generation that the Ready condition describes. It is -1 before the first check, and unset while a
+                  pause delays a check.
+                format: int64
+                minimum: -1
+                type: integer
               observedRevision:
                 description: observedRevision identifies the object, spec and claim
                   for which the host was last read. Its format may change.

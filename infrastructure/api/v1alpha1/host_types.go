@@ -105,7 +105,7 @@ type KeptVolumes struct {
 
 // KThreesSSHHostStatus is the result of the last connection to a host.
 type KThreesSSHHostStatus struct {
-	// conditions has the condition Ready.
+	// conditions has the condition Ready, and Paused while a pause delays a check.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
@@ -135,6 +135,12 @@ type KThreesSSHHostStatus struct {
 	// keptVolumes are the local volumes that the host has kept through a restore, and that no machine uses again yet.
 	// +optional
 	KeptVolumes KeptVolumes `json:"keptVolumes,omitempty,omitzero"`
+
+	// observedGeneration is the generation that the Ready condition describes. It is -1 before the first check, and unset while a
+	// pause delays a check.
+	// +optional
+	// +kubebuilder:validation:Minimum=-1
+	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
 	// observedRevision identifies the object, spec and claim for which the host was last read. Its format may change.
 	// +optional
@@ -169,6 +175,7 @@ type KThreesSSHHost struct {
 
 	// status is the observed state.
 	// +optional
+	// +kubebuilder:default={observedGeneration:-1}
 	Status KThreesSSHHostStatus `json:"status,omitempty,omitzero"`
 }
 
