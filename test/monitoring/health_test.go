@@ -1,16 +1,14 @@
 package monitoring
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
-	"cel.dev/cel-go/cel"
-	"cel.dev/cel-go/common/types"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	lua "github.com/yuin/gopher-lua"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -19,88 +17,41 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
-func TestHealthChecks_SayWhatTheControlPlaneDoes(t *testing.T) {
+func TestArgoHealthCheck_FollowsReconcilingAndStalled(t *testing.T) {
+	const (
+		initialized, available = controlplanev1.InitializedCondition, controlplanev1.AvailableCondition
+		reconciling, stalled   = controlplanev1.ReconcilingCondition, controlplanev1.StalledCondition
+	)
 	for name, tt := range map[string]struct {
-		is         func(*state)
-		argo, flux string
+		observed int64
+		active   []string
+		want     string
 	}{
-		"ready": {argo: "Healthy", flux: "Current"},
-		"created": {
-			is: func(s *state) {
-				condition(controlplanev1.InitializedCondition, metav1.ConditionFalse, controlplanev1.NotInitializedReason)(s)
-				condition(controlplanev1.AvailableCondition, metav1.ConditionFalse, controlplanev1.NotInitializedReason)(s)
-			},
-			argo: "Progressing", flux: "InProgress",
-		},
-		"replacing servers": {is: rollingOut(1), argo: "Progressing", flux: "InProgress"},
-		"no update in place": {
-			is:   updatingInPlace(metav1.ConditionFalse, controlplanev1.NotUpdatingReason),
-			argo: "Healthy", flux: "Current",
-		},
-		"rolled back": {
-			is: func(s *state) {
-				rollingOut(1)(s)
-				updatingInPlace(metav1.ConditionFalse, controlplanev1.RolledBackReason)(s)
-			},
-			argo: "Degraded", flux: "InProgress",
-		},
-		"a change that wasn't seen yet": {
-			is:   func(s *state) { s.controlPlane.Generation++ },
-			argo: "Progressing", flux: "InProgress",
-		},
-		"lost": {
-			is:   condition(controlplanev1.AvailableCondition, metav1.ConditionUnknown, controlplanev1.ConnectionDownReason),
-			argo: "Degraded", flux: "InProgress",
-		},
-		"invalid spec": {
-			is: func(s *state) {
-				rollingOut(1)(s)
-				specNotValid(controlplanev1.SpecInvalidReason)(s)
-			},
-			argo: "Degraded", flux: "Failed",
-		},
-		"warning about the spec": {is: specNotValid(controlplanev1.SettingsIgnoredReason), argo: "Healthy", flux: "Current"},
-		"paused": {
-			is:   condition(clusterv1.PausedCondition, metav1.ConditionTrue, clusterv1.PausedReason),
-			argo: "Suspended", flux: "Current",
-		},
-
-		"hosted: ready": {is: hosted(), argo: "Healthy", flux: "Current"},
-		"hosted: created": {
-			is: hosted(unavailable(clusterv1.NotAvailableReason), resourcesNotReady(controlplanev1.WaitingForCredentialsReason),
-				condition(controlplanev1.InitializedCondition, metav1.ConditionFalse, controlplanev1.NotInitializedReason)),
-			argo: "Progressing", flux: "InProgress",
-		},
-		"hosted: replacing Pods":             {is: hosted(rollingOut(1)), argo: "Progressing", flux: "InProgress"},
-		"hosted: scaled to zero":             {is: hosted(unavailable(controlplanev1.ScaledToZeroReason)), argo: "Healthy", flux: "Current"},
-		"hosted: invalid spec":               {is: hosted(specNotValid(controlplanev1.SpecInvalidReason)), argo: "Degraded", flux: "Failed"},
-		"hosted: unavailable":                {is: hosted(unavailable(clusterv1.NotAvailableReason)), argo: "Degraded", flux: "InProgress"},
-		"hosted: the data is lost":           {is: hosted(unavailable(controlplanev1.DataLostReason), rollingOut(0)), argo: "Degraded", flux: "Failed"},
-		"hosted: a new Service has no IP":    {is: hosted(resourcesNotReady(controlplanev1.WaitingForAddressReason)), argo: "Progressing", flux: "InProgress"},
-		"hosted: the claim is being deleted": {is: hosted(resourcesNotReady(controlplanev1.ClaimDeletingReason)), argo: "Degraded", flux: "InProgress"},
+		"ready":                 {2, []string{initialized, available}, "Healthy"},
+		"scaled to zero":        {2, []string{initialized}, "Healthy"},
+		"not reconciled yet":    {-1, nil, "Progressing"},
+		"created":               {2, []string{reconciling}, "Progressing"},
+		"rolling out":           {2, []string{initialized, available, reconciling}, "Progressing"},
+		"unavailable":           {2, []string{initialized, reconciling}, "Degraded"},
+		"stalled":               {2, []string{initialized, available, stalled}, "Degraded"},
+		"changed after a stall": {1, []string{initialized, available, stalled}, "Progressing"},
+		"paused":                {0, []string{clusterv1.PausedCondition}, "Suspended"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			obj, err := runtime.DefaultUnstructuredConverter.ToUnstructured(healthy(tt.is).object())
-			require.NoError(t, err)
-			assert.Equal(t, tt.argo, argoHealth(t, obj))
-			assert.Equal(t, tt.flux, fluxHealth(t, obj))
+			controlPlane := &controlplanev1.KThreesControlPlane{Generation: 2}
+			controlPlane.Status.ObservedGeneration = tt.observed
+			for _, conditionType := range []string{initialized, available, clusterv1.PausedCondition} {
+				meta.SetStatusCondition(&controlPlane.Status.Conditions, metav1.Condition{Type: conditionType, Status: metav1.ConditionFalse})
+			}
+			for _, conditionType := range tt.active {
+				meta.SetStatusCondition(&controlPlane.Status.Conditions, metav1.Condition{Type: conditionType, Status: metav1.ConditionTrue})
+			}
+			for _, controlPlane.Kind = range []string{controlplanev1.KThreesControlPlaneKind, controlplanev1.KThreesHostedControlPlaneKind} {
+				obj, err := runtime.DefaultUnstructuredConverter.ToUnstructured(controlPlane)
+				require.NoError(t, err)
+				assert.Equal(t, tt.want, argoHealth(t, obj), controlPlane.Kind)
+			}
 		})
-	}
-}
-
-func specNotValid(reason string) func(*state) {
-	return func(s *state) {
-		conditions := &s.controlPlane.Status.Conditions
-		*conditions = append(*conditions, metav1.Condition{
-			Type: controlplanev1.SpecValidCondition, Status: metav1.ConditionFalse, Reason: reason,
-		})
-	}
-}
-
-// An object that was just created has no status.
-func TestHealthChecks_ArgoWaitsForAStatus(t *testing.T) {
-	for _, kind := range []string{controlplanev1.KThreesControlPlaneKind, controlplanev1.KThreesHostedControlPlaneKind} {
-		assert.Equal(t, "Progressing", argoHealth(t, map[string]any{"kind": kind, "metadata": map[string]any{"generation": int64(1)}}), kind)
 	}
 }
 
@@ -142,42 +93,6 @@ func luaValue(state *lua.LState, value any) lua.LValue {
 	default:
 		return lua.LNil
 	}
-}
-
-// fluxHealth evaluates the expressions of the docs in the order and the environment of Flux.
-func fluxHealth(t *testing.T, obj map[string]any) string {
-	t.Helper()
-	type healthCheck struct{ APIVersion, Kind, InProgress, Failed, Current string }
-	var kustomization struct {
-		Spec struct{ HealthCheckExprs []healthCheck }
-	}
-	require.NoError(t, yaml.Unmarshal(example(t, "kind: Kustomization"), &kustomization))
-	checks := slices.DeleteFunc(kustomization.Spec.HealthCheckExprs, func(c healthCheck) bool { return c.Kind != obj["kind"] })
-	require.Len(t, checks, 1)
-	check := checks[0]
-	require.Equal(t, obj["apiVersion"], check.APIVersion)
-	if obj["metadata"].(map[string]any)["generation"] != obj["status"].(map[string]any)["observedGeneration"] {
-		return "InProgress"
-	}
-	for _, step := range []struct{ expression, result string }{{check.InProgress, "InProgress"}, {check.Failed, "Failed"}, {check.Current, "Current"}} {
-		if step.expression != "" && evaluate(t, step.expression, obj) {
-			return step.result
-		}
-	}
-	return "InProgress"
-}
-
-func evaluate(t *testing.T, expression string, obj map[string]any) bool {
-	t.Helper()
-	env, err := cel.NewEnv(cel.OptionalTypes())
-	require.NoError(t, err)
-	parsed, issues := env.Parse(expression)
-	require.NoError(t, issues.Err())
-	program, err := env.Program(parsed)
-	require.NoError(t, err)
-	result, _, err := program.ContextEval(t.Context(), obj)
-	require.NoError(t, err)
-	return result == types.True
 }
 
 // example returns the manifest in the page about GitOps that has a line.
