@@ -295,6 +295,7 @@ func TestHosted_SpecCannotChooseImageMountOrServiceAccount(t *testing.T) {
 			assert.Equal(t, map[string][]string{
 				"controlPlaneEndpoint": {"host", "port"},
 				"files":                {"content", "contentFrom", "name"},
+				"suppliedSecrets":      nil,
 				"nodeSelector":         nil,
 				"resources":            {"limits", "requests"},
 				"rollout":              {"after", "rotateCAsAfter"},
