@@ -73,7 +73,8 @@ func CheckCopyUnused(ctx context.Context, reader client.Reader, cluster client.O
 	copied, err := readCopy(ctx, cluster, reader)
 	if inUse(copied) {
 		return refusal.New(controlplanev1.CertificatesMismatchReason,
-			"A CA Secret is missing or does not have the servers' keys, so the cluster uses Secret %s. Follow the control plane's CertificatesAvailable condition", copied.Name)
+			"A CA Secret is missing or does not have the servers' keys, so the cluster uses Secret %s. "+
+				"Follow the control plane's CertificatesAvailable condition", copied.Name)
 	}
 	return err
 }
@@ -193,8 +194,8 @@ func (r *reconciler) copyRefusal(refused *refusal.Error, used *Set, changed []Pu
 	if r.Supplies(controlplanev1.SuppliedCertificateAuthorities) {
 		wayOut = "supply the previous content again"
 	}
-	return refusal.New(refused.Reason, "%s. The cluster keeps using its previous keys from Secret %s until they expire on %s, but backups and CA rotations are blocked. "+
-		"To keep those keys, %s. To switch to different keys, rotate the CAs manually. "+
+	return refusal.New(refused.Reason, "%s. The cluster keeps using its previous keys from Secret %s until they expire on %s, "+
+		"but backups and CA rotations are blocked. To keep those keys, %s. To switch to different keys, rotate the CAs manually. "+
 		"See https://github.com/capk3s/capk3s/blob/main/docs/certificates.md#secrets-that-differ-from-the-servers",
 		cause, CopySecretName(r.Cluster.Name), used.firstExpiry().UTC().Format(time.DateOnly), wayOut).RetryIn(recoveryRetry)
 }

@@ -144,7 +144,8 @@ func WhyNotRotatable(ctx context.Context, c client.Client, cluster *clusterv1.Cl
 // rotationBlocker returns why the due CAs cannot be rotated, or "" if they can.
 func (r *reconciler) rotationBlocker(ctx context.Context, secrets map[Purpose]*corev1.Secret, set *Set, due []profile) (string, error) {
 	if r.Supplies(controlplanev1.SuppliedCertificateAuthorities) {
-		return "spec.suppliedSecrets lists CertificateAuthorities. Remove that entry, or rotate the CAs manually by running k3s certificate rotate-ca on a server", nil
+		return "spec.suppliedSecrets lists CertificateAuthorities. " +
+			"Remove that entry, or rotate the CAs manually by running k3s certificate rotate-ca on a server", nil
 	}
 	if _, found := set.pairs[Root]; !found && r.Fingerprints[string(Root)] != "" {
 		return fmt.Sprintf("Secret %s is missing. Restore it from a backup", r.name(Root)), nil

@@ -73,7 +73,8 @@ func (s *dockerSuite) testDeclaredKeys(t *testing.T) {
 	assert.Equal(t, corev1.SecretTypeTLS, c.secret(c.name+"-ca").Type)
 	assert.Equal(t, corev1.SecretTypeOpaque, c.tokenSecret().Type)
 	assert.Equal(t, "ExternalSecret", metav1.GetControllerOf(c.tokenSecret()).Kind)
-	assert.Equal(t, c.secret(c.name + "-ca").Data[corev1.TLSCertKey], []byte(c.runOn(c.serverNames()[0], "cat /var/lib/rancher/k3s/server/tls/server-ca.crt")+"\n"))
+	onServer := c.runOn(c.serverNames()[0], "cat /var/lib/rancher/k3s/server/tls/server-ca.crt")
+	assert.Equal(t, string(c.secret(c.name + "-ca").Data[corev1.TLSCertKey]), onServer+"\n")
 	c.clusterctl("token", "verify", c.name)
 	assert.True(t, conditions.IsTrue(c.controlPlane(), controlplanev1.CertificatesIsolatedCondition))
 
