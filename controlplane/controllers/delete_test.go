@@ -68,7 +68,7 @@ func TestReconcile_DeletedControlPlaneKeepsWhatAnEarlierReleaseLeftWithoutTheClu
 	for _, secret := range f.listSecrets(t) {
 		objects = append(objects, &secret)
 	}
-	require.Len(t, objects, 11, "a Machine, the token, seven key pairs, the kubeconfig and the records")
+	require.Len(t, objects, 13, "a Machine, the token and its history, seven key pairs and their copy, the kubeconfig and the records")
 	for _, object := range objects {
 		object.SetOwnerReferences([]metav1.OwnerReference{clustersecret.Reference(f.controlPlane)})
 		require.NoError(t, env.Client.Update(t.Context(), object))
