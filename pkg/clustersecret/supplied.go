@@ -16,6 +16,7 @@ const suppliedRetry = 10 * time.Second
 
 // Supplies reports whether the control plane's spec.suppliedSecrets declares that the user supplies these keys.
 func (k *Keeper) Supplies(keys controlplanev1.SuppliedSecret) bool {
+	// A read-only check, such as that before a CA rotation, may use a Keeper without an owner.
 	hasOwner := k.Owner.Object != nil || k.ControlPlane != nil
 	return hasOwner && slices.Contains(k.EffectiveOwner().Supplied, keys)
 }

@@ -53,8 +53,11 @@ func (r *reconciler) mayReplace(ctx context.Context, kept *Token, own verificati
 	if signature == "" {
 		return false
 	}
-	if _, recentlyAccepted := r.Checks.Get(signature, r.Now); r.Unverifiable || recentlyAccepted && replaced {
+	if r.Unverifiable {
 		return replaced
+	}
+	if _, recentlyAccepted := r.Checks.Get(signature, r.Now); recentlyAccepted && replaced {
+		return true
 	}
 	refused := r.check(ctx, kept)
 	if refused == nil || refused.Reason == controlplanev1.TokenDriftedReason {
@@ -67,7 +70,7 @@ func (r *reconciler) mayReplace(ctx context.Context, kept *Token, own verificati
 
 // keptRefusal reports the use of the history's token. unusable is the refusal of the Secret's token, or nil if it was not checked again.
 func (r *reconciler) keptRefusal(unusable *refusal.Error) *refusal.Error {
-	reason, cause := controlplanev1.TokenDriftedReason, "The servers do not have a token in Secret "+r.name()
+	reason, cause := controlplanev1.TokenDriftedReason, "Secret "+r.name()+" holds a token that the servers do not use"
 	if unusable != nil && unusable.Reason == controlplanev1.TokenInvalidReason {
 		reason, cause = unusable.Reason, unusable.Message
 	}

@@ -36,7 +36,7 @@ type Input struct {
 	// maintains the Secret and marks its token as unverified.
 	Rotating bool
 
-	// Starting is true while the first server has not responded yet. It has the history's current token; see [KeepForSnapshots].
+	// Starting is true while the first server has not responded yet. That server has the history's current token; see [KeepForSnapshots].
 	Starting bool
 
 	// Restoring is true if a snapshot restore is requested or running. The history's token then never replaces that in the Secret.
